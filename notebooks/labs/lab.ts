@@ -83,7 +83,7 @@ export const hunt =
   }
 
 async function search(protocol: Lab, options: CheckOptions): Promise<CheckReport> {
-  // A node that stays down for ever would miss every goal, and the report would warn of it.
+  // A node that stays down forever would miss every goal, and the report would warn of it.
   const restarting = protocol.with({ name: protocol.name, fairness: { restarts: 'weak' } })
   const report = await check(restarting, { threads: 1, ...options }).catch(refuseClocks)
   refuseSharedState(report)

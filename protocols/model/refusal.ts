@@ -28,7 +28,7 @@ export function refusal<E extends Error>(error: E): E {
 /** Lets a fast path notice a refusal without the cost of {@link heedingRefusals}. */
 export const countRefusals = (): number => noted.count
 
-/** Has the running code had a refusal? If it asks again, it has caught that, and may retry for ever. */
+/** Has the running code had a refusal? If it asks again, it has caught that, and may retry forever. */
 export const isRefused = (): boolean => noted.depth > 0 && noted.first !== undefined
 
 /** Stands for any member and any result. Code that awaits it never goes on, which ends a loop of retries. */

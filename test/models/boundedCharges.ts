@@ -13,7 +13,7 @@ const job = createMachine({
   },
 })
 
-/** Jobs that retry for ever. The step that leaves the bound violates two properties, and makes a third one throw. */
+/** Jobs that retry forever. The step that leaves the bound violates two properties, and makes a third one throw. */
 export function boundedCharges(count: number, maxAttempts: number) {
   const prices = Array.from({ length: maxAttempts + 1 }, () => ({ cents: 50 }))
   return protocol({

@@ -1,5 +1,5 @@
 /**
- * Clients ask for a lock until they get it, and write once. Each lease has a new token, so tokens rise for ever, but
+ * Clients ask for a lock until they get it, and write once. Each lease has a new token, so tokens rise forever, but
  * only in runs in which a grant is late.
  */
 import { assign, setup } from 'xstate'

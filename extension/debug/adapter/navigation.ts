@@ -224,7 +224,7 @@ export class Navigation {
     if (trace.loop !== undefined)
       return {
         description,
-        text: l10n.t('The loop ends here. The run continues after step {0}, for ever.', numberOf(trace, trace.loop)),
+        text: l10n.t('The loop ends here. The run continues after step {0}, forever.', numberOf(trace, trace.loop)),
       }
     return {
       description,

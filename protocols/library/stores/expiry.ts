@@ -26,7 +26,7 @@ export function initialLifetimes(options: ExpiryOptions, fail: Fail): Expiring {
   return { lifetimesMs: new Map(), ...(options.expires === false && { isTimeless: true }) }
 }
 
-/** What a store with such keys holds. A key that has lost its lifetime stays for ever. */
+/** What a store with such keys holds. A key that has lost its lifetime stays forever. */
 export function keysHeld({ values, lifetimesMs }: Expiring & { readonly values: object }): object {
   return { values, expiring: new Set(lifetimesMs.keys()) }
 }

@@ -24,7 +24,7 @@ export function mermaidOf(trace: Trace): string {
   const everyone = `Note over ${[...new Set([ids[0], ids[ids.length - 1]])].map((id) => names.get(id)).join(',')}`
   const times = timesOf(trace)
   trace.steps.forEach((step, index) => {
-    if (trace.loop === index) lines.push('loop for ever')
+    if (trace.loop === index) lines.push('loop forever')
     const time = times[index + 1] === times[index] ? '' : ` [${momentIn(trace, times[index + 1])}]`
     lines.push(lineOf(step, `${index + 1}.${time}`, { messages, names, everyone }))
   })

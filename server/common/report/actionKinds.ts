@@ -103,7 +103,7 @@ export const actionKinds = {
     budget: { slot: 'byzantine', of: 'byzantine messages' },
   },
   stabilise: { number: 10, subject: 'time', option: ['timing'], fairness: 'weak' },
-  // With weak fairness, time could stand still for ever in a loop with a state in which no tick is possible.
+  // With weak fairness, time could stand still forever in a loop with a state in which no tick is possible.
   tick: { number: 11, subject: 'time', option: ['timing'], fairness: 'strong' },
   join: {
     number: 12,

@@ -102,7 +102,7 @@ export type Hint =
   | { readonly kind: 'noEvidence'; readonly isComparable: boolean }
   /** Timers set themselves again. `code` gives each a budget. Only stored reports of earlier releases have it. */
   | { readonly kind: 'timers'; readonly code: string }
-  /** A run that raises counters for ever violates the property, so it leaves every `within` that bounds them. */
+  /** A run that raises counters forever violates the property, so it leaves every `within` that bounds them. */
   | { readonly kind: 'violatedWithoutBound' }
   /** The network may be made a set. Only stored reports of earlier releases have it, and it is not shown. */
   | { readonly kind: 'setNetwork' }

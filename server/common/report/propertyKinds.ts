@@ -15,7 +15,7 @@ export type PathDemand =
   | 'for ever'
   /** The value eventually stays the same, and is not `undefined`, `null` or `false`. */
   | 'one value'
-  /** The monitor does not stay for ever in states tagged `pending`. */
+  /** The monitor does not stay forever in states tagged `pending`. */
   | 'not pending'
   /** Eventually, every response is consistent. */
   | 'right answers'

@@ -84,7 +84,9 @@ export function storedWarnings({ assumptions, properties }: Report): string[] {
 
 /** Today's wording of a note, which is the key of its translations. */
 export const storedNote = (phrase: string): string =>
-  phrase === 'if larger counters act alike' ? 'assuming counter size does not matter' : phrase
+  phrase === 'if larger counters act alike'
+    ? 'assuming counter size does not matter'
+    : phrase.replace('for ever', 'forever')
 
 /** The sentences of a verdict about the length of its trace. */
 export const storedDistanceText = (text: string): string =>

@@ -27,7 +27,7 @@ export function fairnessAssumptions(protocol: Protocol, fairness = protocol.fair
 }
 
 /**
- * Clause about all fair runs: `deliveries and timers that stay possible are not put off for ever`.
+ * Clause about all fair runs: `deliveries and timers that stay possible are not put off forever`.
  * Empty if nothing needs to be fair.
  */
 export function fairRunsText(protocol: Protocol, fairness: Fairness): string {
@@ -36,7 +36,7 @@ export function fairRunsText(protocol: Protocol, fairness: Fairness): string {
     ...(strong.length ? [`${listed(strong)} that are possible again and again`] : []),
     ...(weak.length ? [`${listed(weak)} that stay possible`] : []),
   ]
-  const served = fair.length > 0 ? [`${fair.join(', and ')}${fair.length > 1 ? ',' : ''} are not put off for ever`] : []
+  const served = fair.length > 0 ? [`${fair.join(', and ')}${fair.length > 1 ? ',' : ''} are not put off forever`] : []
   return [...served, ...rejectionAssumptions(protocol, fairness).map(assumptionText)].join(', and ')
 }
 
@@ -78,7 +78,7 @@ function actionKindsByFairness(
     const hasOthers = named.length > 0 || (kind === 'inputs' && others === 'none' && fairInputs.length > 0)
     byLevel[inEffect(kind, others)].push(hasOthers ? `other ${kind}` : kind)
   }
-  // Duplicates need never be delivered: a trace may show them in flight for ever.
+  // Duplicates need never be delivered: a trace may show them in flight forever.
   if (network.duplication === 'unbounded') byLevel.none.push('duplicates')
   return byLevel
 }

@@ -51,7 +51,7 @@ export function* pathVerdict(
     const hasStem = hasFromPrefix(search) || violation.stem.length > 1
     const repeated = violation.loop.length
     const lead = repeated
-      ? `The last ${repeated === 1 ? 'step repeats' : `${repeated} steps repeat`} for ever`
+      ? `The last ${repeated === 1 ? 'step repeats' : `${repeated} steps repeat`} forever`
       : `${hasStem ? 'In the last state' : 'In the initial state'} nothing more needs to happen`
     const text = `${lead}, and ${consequences[demand](name)}.`
     const fair = repeated && fairRuns ? ` This run is fair: ${fairRuns}.` : ''
@@ -141,10 +141,10 @@ function beyondBoundText(search: Search): string {
 }
 
 const zenoText =
-  'It fails only in runs in which time stands still: steps that take no time repeat for ever, while a timer waits. Give one of these steps a delay, or make `delta` larger than 0.'
+  'It fails only in runs in which time stands still: steps that take no time repeat forever, while a timer waits. Give one of these steps a delay, or make `delta` larger than 0.'
 
 const timerBlockedText =
-  'No violation was found, but `prematureTimeouts` holds a timer back for ever, so the runs that decide the property are missing. Let the network come to rest, or remove that budget.'
+  'No violation was found, but `prematureTimeouts` holds a timer back forever, so the runs that decide the property are missing. Let the network come to rest, or remove that budget.'
 
 const guarantees: Record<PathDemand, string> = {
   once: 'It becomes true',
@@ -153,7 +153,7 @@ const guarantees: Record<PathDemand, string> = {
   again: 'It becomes true again and again',
   'for ever': 'In every run, it eventually stays true',
   'one value': 'In every run, it eventually settles on one value',
-  'not pending': 'The monitor never stays pending for ever',
+  'not pending': 'The monitor never stays pending forever',
   'right answers': 'If the clients stop writing, their answers eventually agree',
 }
 

@@ -1,4 +1,4 @@
-/** Time limits for synchronous code. The user's code may loop for ever in a state that no run reaches. */
+/** Time limits for synchronous code. The user's code may loop forever in a state that no run reaches. */
 import { executionAsyncId } from 'node:async_hooks'
 import { type Context, createContext, Script } from 'node:vm'
 import { defer, unwind } from '../../../protocols/model/cleanups.js'

@@ -13,7 +13,7 @@ const sampledStateCount = 5000
 const smallSearchStates = 100_000
 
 /**
- * True if a cycle of steps returns to the same node states with more messages in flight, and so can repeat for ever
+ * True if a cycle of steps returns to the same node states with more messages in flight, and so can repeat forever
  * (Karp, Miller 1969). A set network is always finite, so there the symptom is a timer that only sends. A retry adds
  * nothing to a set, so retries count only in a large search that need not visit all states.
  */

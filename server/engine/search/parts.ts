@@ -81,7 +81,7 @@ export interface LoopStep {
 export interface Recurrence {
   /** The nodes at which undeliverable messages accumulate with each iteration. */
   readonly backlogs: readonly number[]
-  /** Counters that rise in each iteration. If set, the loop is only tested, not proved, to repeat for ever. */
+  /** Counters that rise in each iteration. If set, the loop is only tested, not proved, to repeat forever. */
   readonly rising?: { readonly keys: readonly string[]; readonly numbers: MovableNumbers }
 }
 
@@ -124,7 +124,7 @@ export interface PendingGoalCuts {
 /** A path from an initial state, given as state ids. */
 export interface StoredPath {
   readonly stem: readonly number[]
-  /** The steps that repeat for ever. If empty, the path stays in its last state; if missing, the path is finite. */
+  /** The steps that repeat forever. If empty, the path stays in its last state; if missing, the path is finite. */
   readonly loop?: readonly LoopStep[]
 }
 

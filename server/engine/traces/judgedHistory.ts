@@ -24,7 +24,7 @@ export interface TraceObservation {
 /**
  * Operations of a trace, for a consistency model. `undefined` if the property is of another kind.
  *
- * @param loop number of the steps before the part of the run that repeats for ever; `undefined` if none does
+ * @param loop number of the steps before the part of the run that repeats forever; `undefined` if none does
  * @returns `text` is the reason why the operations violate it; `undefined` if they satisfy it
  */
 export function judgedHistory(

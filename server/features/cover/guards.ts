@@ -44,7 +44,7 @@ export class Guards {
     this.protocol = { ...protocol, nodes: Object.fromEntries(nodes) }
   }
 
-  /** Forces a guard to true only once, because an eventless transition would otherwise loop for ever. */
+  /** Forces a guard to true only once, because an eventless transition would otherwise loop forever. */
   #passes(name: string): boolean {
     if (this.#open !== name) return false
     this.#open = undefined

@@ -48,7 +48,7 @@ function traceIn(value: unknown, path: string, fail: Fail): Trace {
   if (trace.purpose !== 'violation' || !isRepeatable(trace as Trace))
     fail(`${path} must be the trace of a violated property, ${how}. This one shows no violation of the model.`)
   if (trace.loop !== undefined)
-    fail(`${path} is a trace that repeats its last steps for ever. Programs can only follow a trace that ends.`)
+    fail(`${path} is a trace that repeats its last steps forever. Programs can only follow a trace that ends.`)
   if (trace.part) fail(`${path} is only a part of a run. Programs need the run from its start.`)
   return trace as Trace
 }

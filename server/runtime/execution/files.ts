@@ -5,7 +5,7 @@ import { closeSync, existsSync, mkdirSync, openSync, renameSync, rmSync, statSyn
 import { dirname, join, resolve } from 'node:path'
 
 /**
- * Creates a folder and its missing parents. The option `recursive` of Node.js retries for ever where a folder exists but
+ * Creates a folder and its missing parents. The option `recursive` of Node.js retries forever where a folder exists but
  * refuses new entries with ENOENT, as `/proc` and a deleted working directory do.
  */
 export function makeFolder(folder: string, mode?: number): void {

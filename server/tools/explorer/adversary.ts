@@ -52,7 +52,7 @@ async function attack(walk: Walk, protocol: Protocol, signal: AbortSignal): Prom
 
 function foundText({ property, steps, loop }: Trace, taken: number): string {
   const repeated = steps.length - (loop ?? steps.length)
-  const ending = repeated > 0 ? `, if the last ${plural(repeated, 'step')} repeat for ever` : ''
+  const ending = repeated > 0 ? `, if the last ${plural(repeated, 'step')} repeat forever` : ''
   return `“${property}” is violated after ${plural(steps.length - taken, 'more step')}${ending}.`
 }
 

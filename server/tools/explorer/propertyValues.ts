@@ -159,7 +159,7 @@ function ofObservations(name: string, property: DecidedBy<'observations'>, model
       )
     }
     return observer.pending?.(observed)
-      ? holds('The monitor is in a state that must not last for ever.')
+      ? holds('The monitor is in a state that must not last forever.')
       : holds('The monitor waits for nothing.')
   }
 }

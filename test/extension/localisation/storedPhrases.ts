@@ -20,7 +20,7 @@ export const storedPhrases: readonly string[] = [
   'an object that {0} stores twice becomes two',
   'a call does not copy “{0}”',
   '{0} was not seen to run',
-  'after a loss, a call of {0} waits for ever',
+  'after a loss, a call of {0} waits forever',
   'no call of {0} fails at once',
   '{0} never starts after a restart of {1}',
   'the column “{0}” is not declared',

@@ -9,7 +9,7 @@
  * - There is no time. Raft demands that heartbeats are much faster than election timeouts. So all servers that are
  *   linked with a leader hear from it at once, a request and its responses are one action, and a server stands only
  *   while it hears from no leader. (With arbitrary timeouts, no leader would last in any asynchronous protocol.)
- * - Terms grow for ever, but Raft only compares them and adds one. So the model stores the difference between each term
+ * - Terms grow forever, but Raft only compares them and adds one. So the model stores the difference between each term
  *   and the lowest one: states with equal differences behave alike, and a loop here is a run of Raft. If the
  *   differences can grow too, `within` bounds them, and a lasso inside of the bound is a run of Raft.
  *

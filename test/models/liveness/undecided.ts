@@ -11,7 +11,7 @@
  * one other node. Two equal proposals decide.
  *
  * Links are fifo, so messages need no round numbers: the k-th message of a sender belongs to the sender's k-th half
- * round. So no number grows for ever, and a loop here is a run of the protocol with round numbers. A node can still get
+ * round. So no number grows forever, and a loop here is a run of the protocol with round numbers. A node can still get
  * ahead of another without limit. `within` bounds the lead, and a lasso inside of the bound is a run of the protocol.
  */
 import { assign, enqueueActions, setup } from 'xstate'

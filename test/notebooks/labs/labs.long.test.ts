@@ -50,10 +50,7 @@ for (const name of labNames) {
   test(`${name}: the starter fails at once, and machines that do nothing fail every stage`, async () => {
     assert.doesNotMatch(counterexampleIn(await starter({ stage: 1 })), /unhandled error/)
     for (const stage of lab.stages)
-      assert.match(
-        await idle({ stage }).then(counterexampleIn, String),
-        /still not reached|waits for ever|no run emits/,
-      )
+      assert.match(await idle({ stage }).then(counterexampleIn, String), /still not reached|waits forever|no run emits/)
   })
 
   for (const stage of lab.stages) {

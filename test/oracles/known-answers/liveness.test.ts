@@ -68,7 +68,7 @@ test('two-phase commit blocks when the coordinator crashes, unless it starts aga
   assert.equal(properties[learns].verdict, 'violated')
   assert.ok(assumptions.includes('restarts are not guaranteed to happen'))
   const { steps, loop } = properties[learns].trace!
-  assert.equal(loop, steps.length, 'the last state lasts for ever')
+  assert.equal(loop, steps.length, 'the last state lasts forever')
   assert.equal(steps.at(-1)?.action.type, 'crash')
   assert.equal(properties.consistent.verdict, 'holds')
   const restarted = blockingCommitWithCrash.with({ fairness: { restarts: 'weak' } })

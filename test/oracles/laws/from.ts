@@ -109,7 +109,7 @@ async function simulated(drawn: ProtocolSpec, choice: number): Promise<string | 
   return 'a simulation'
 }
 
-/** Properties that ask whether a run has passed a state: one is owed for ever if it has, the other if it has not. */
+/** Properties that ask whether a run has passed a state: one is owed forever if it has, the other if it has not. */
 const aboutPast = (summary: string): PropertySpec[] => {
   const passes: Claim = { not: false, of: 'summary', among: [summary] }
   const never: Claim = { not: false, of: 'summary', among: [] }

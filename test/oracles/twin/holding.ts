@@ -43,7 +43,7 @@ export class Holding {
   /**
    * Lets both take a step, and compares the results.
    *
-   * @returns `undefined` if both fail, or if the judge may run for ever
+   * @returns `undefined` if both fail, or if the judge may run forever
    */
   agree(judge: () => Moment, ours: () => Moment): Agreed | undefined {
     const [right, fault] = attempt(judge)

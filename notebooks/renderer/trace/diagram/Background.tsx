@@ -126,7 +126,7 @@ export function Background({ trace, layout, selected, pinned, differing, hatch, 
 }
 
 /**
- * Bracket beside the rows that repeat for ever. It leads from below the last row back to the
+ * Bracket beside the rows that repeat forever. It leads from below the last row back to the
  * state in which the loop begins.
  */
 function LoopBracket({ layout }: { layout: Frame }) {

@@ -1,7 +1,7 @@
 /**
  * Proves that a model is infinite. Some steps lead from a state to one that is the same but for larger numbers and
  * longer lists, or more messages. If no function reads these values, except to make them larger, the steps can be
- * repeated for ever (Karp, Miller, "Parallel program schemata", 1969).
+ * repeated forever (Karp, Miller, "Parallel program schemata", 1969).
  */
 
 import type { Growing } from '../../../common/report/estimate.js'

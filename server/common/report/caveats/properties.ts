@@ -42,7 +42,7 @@ export type PropertyUntested =
   | { readonly kind: 'noQuiescence' }
   /** A timer leads back to the same state. While it is set, no state is a deadlock. */
   | { readonly kind: 'restlessTimer'; readonly name: string }
-  /** After some state, steps that take no time repeat for ever, so nothing that is due later happens. */
+  /** After some state, steps that take no time repeat forever, so nothing that is due later happens. */
   | { readonly kind: 'timelock' }
   /** The machine of an input never takes it; or its `when` was never true, and the input could violate the property. */
   | { readonly kind: 'idleInput'; readonly name: string }
@@ -76,7 +76,7 @@ export type PropertyUntested =
   | { readonly kind: 'unenteredState'; readonly name: string }
   /** A safety property reads only keys of contexts that never change, or one that is never filled. */
   | { readonly kind: 'unchangedKey'; readonly name: string }
-  /** A node or a child is absent for ever, or all nodes of a role that the property reads are Byzantine. */
+  /** A node or a child is absent forever, or all nodes of a role that the property reads are Byzantine. */
   | { readonly kind: 'idleNode'; readonly name: string }
   /** Several nodes make observations when they start, and the monitor can tell orders that are not tried. */
   | { readonly kind: 'orderedStarts' }

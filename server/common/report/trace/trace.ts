@@ -505,7 +505,7 @@ export interface Trace {
   readonly part?: { readonly before: number; readonly of: number }
   /**
    * Number of the state at which the loop begins; 0 is the initial state. The steps before it are the stem. The steps
-   * after it repeat for ever, and the last one leads back to this state. If there are none, the state itself lasts for
+   * after it repeat forever, and the last one leads back to this state. If there are none, the state itself lasts for
    * ever. `undefined` if the trace has no loop.
    */
   readonly loop?: number

@@ -221,7 +221,7 @@ export const modelCaveats: Rows<ModelAssumption, ModelUntested> = {
   unhandledKept: {
     text: () => 'a message waits until its receiver handles it, and in a FIFO network so do those behind it',
   },
-  finiteRejections: { text: () => 'full queues do not reject messages for ever' },
+  finiteRejections: { text: () => 'full queues do not reject messages forever' },
   fairChance: {
     text: () => 'chance is fair: the scheduler foresees no coin, and learns a random delay only in its last tick',
   },

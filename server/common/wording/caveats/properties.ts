@@ -89,13 +89,13 @@ export const propertyCaveats: Rows<PropertyAssumption, PropertyUntested> = {
   timelock: {
     note: () => l10n.t('time stops in some runs'),
     warning: () =>
-      'Steps that take no time repeat for ever, so time stops for all nodes, and what is due later is not checked. Give one of these steps a delay, or make `delta` larger than 0.',
+      'Steps that take no time repeat forever, so time stops for all nodes, and what is due later is not checked. Give one of these steps a delay, or make `delta` larger than 0.',
     outcome: 'vacuous',
   },
   restless: {
     note: () => l10n.t('some runs never come to rest'),
     warning: (_, property) =>
-      `In some runs the protocol never comes to rest, and ${property} stays false for ever. It judges only states in which nothing can happen. To see such a run, use \`alwaysPossible\`.`,
+      `In some runs the protocol never comes to rest, and ${property} stays false forever. It judges only states in which nothing can happen. To see such a run, use \`alwaysPossible\`.`,
     outcome: 'vacuous',
   },
   ignoredResult: {
@@ -147,7 +147,7 @@ export const propertyCaveats: Rows<PropertyAssumption, PropertyUntested> = {
       `${property} asks for the action \`duplicate\`. With \`duplication: 'unbounded'\`, every arrival is a \`deliver\`. Give \`duplication\` a \`max\`.`,
     outcome: 'vacuous',
   },
-  acceptedEnds: { note: ({ states }) => l10n.t('may stay for ever in {0}', cited(states)) },
+  acceptedEnds: { note: ({ states }) => l10n.t('may stay forever in {0}', cited(states)) },
   acceptedUnreachable: { note: ({ states }) => l10n.t('need not enter {0}', cited(states)) },
   childStates: { note: ({ names }) => l10n.t('states of the child {0} not checked', cited(names)) },
   bypassedInitial: { note: ({ states }) => l10n.t('never seen in the initial {0}', cited(states)) },

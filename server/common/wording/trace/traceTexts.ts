@@ -32,7 +32,7 @@ export const roundText = (): string => l10n.t('repeats until the end')
 export const progressText = (): string => l10n.t('last progress')
 
 interface LoopTexts {
-  /** Length of the trace: `3 steps, then 4 that repeat for ever`. */
+  /** Length of the trace: `3 steps, then 4 that repeat forever`. */
   readonly length: string
   /** Text before the first step of the loop. */
   readonly begins: string
@@ -49,14 +49,14 @@ export function loopTexts(trace: Pick<Trace, 'steps' | 'loop' | 'raised' | 'dead
   if (loop === undefined) return undefined
   const repeated = steps.length - loop
   const stem = l10n.count(loop, 'step')
-  if (repeated === 0) return { length: stem, begins: '', ends: l10n.t('this state lasts for ever') }
+  if (repeated === 0) return { length: stem, begins: '', ends: l10n.t('this state lasts forever') }
   const isOne = repeated === 1
   return {
     length:
       loop === 0
-        ? l10n.t(isOne ? '1 step that repeats for ever' : '{0} steps that repeat for ever', number(repeated))
-        : l10n.t(isOne ? '{0}, then 1 that repeats for ever' : '{0}, then {1} that repeat for ever', stem, repeated),
-    begins: l10n.t('repeats for ever'),
+        ? l10n.t(isOne ? '1 step that repeats forever' : '{0} steps that repeat forever', number(repeated))
+        : l10n.t(isOne ? '{0}, then 1 that repeats forever' : '{0}, then {1} that repeat forever', stem, repeated),
+    begins: l10n.t('repeats forever'),
     ends: raised
       ? l10n.t('and again, with larger {0}', raised.join(', '))
       : deadLetters

@@ -31,7 +31,7 @@ const border: Rule = ({ hint }) =>
 
 const zeno: Rule = ({ hint }) =>
   hint('zeno') && {
-    cause: l10n.t('It fails only in runs in which time stands still, because steps without a delay repeat for ever.'),
+    cause: l10n.t('It fails only in runs in which time stands still, because steps without a delay repeat forever.'),
     step: l10n.t('Give one of these steps a delay, or make `delta` larger than 0.'),
   }
 

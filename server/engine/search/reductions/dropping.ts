@@ -28,7 +28,7 @@ export function livenessObstacle(protocol: Protocol, property: KnownProperty): s
   if (demand === 'possible') return kind === 'alwaysPossible' ? undefined : `\`${kind}\` asks for all states`
   const levels = fairnessLevelsOf(fairnessFor(protocol, property).deliveries)
   if (protocol.network.order === 'fifo' && levels.some((level) => level !== 'weak'))
-    return 'under `fifo`, an ignored message may hold up others for ever, unless all deliveries are weakly fair'
+    return 'under `fifo`, an ignored message may hold up others forever, unless all deliveries are weakly fair'
   if (levels.includes('strong') && maySplitSteps(protocol))
     return 'unless `midStep` is false, strong fairness may require an ignored message before it is sent'
   return undefined

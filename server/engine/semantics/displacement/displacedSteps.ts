@@ -26,7 +26,7 @@ type WithFairness = { readonly options?: { readonly fairness?: Fairness } }
 const unmoved: Displacement = () => 0
 
 export class DisplacedSteps {
-  /** A coin whose odds shrink as a counter grows may be unlucky for ever with a positive probability. */
+  /** A coin whose odds shrink as a counter grows may be unlucky forever with a positive probability. */
   readonly #doOddsMatter: boolean
 
   constructor(

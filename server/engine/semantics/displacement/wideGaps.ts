@@ -4,7 +4,7 @@
  *
  * States that differ only in such gaps do the same, and their successors again differ only in such gaps, unless a step
  * puts a number into one: that may use up a narrower gap, but not a wider one. Such a step is cut. So each path of the
- * remaining graph is a run from any state that its first one stands for, and each loop can be repeated for ever.
+ * remaining graph is a run from any state that its first one stands for, and each loop can be repeated forever.
  */
 import type { Growing } from '../../../../protocols/model/index.js'
 import { type Block, blocksOf, noBlocks } from './blocks.js'

@@ -16,7 +16,7 @@ const maxSteps = { ofOne: 2000, ofAll: 20_000 }
 /** The fault-free schedule lasts this many times as long as the longest timer. Liveness is judged by its last third. */
 const timesLongestTimer = { safety: 3, liveness: 6 }
 
-/** Steps of the fault-free schedule for a protocol without timers, whose messages answer each other for ever. */
+/** Steps of the fault-free schedule for a protocol without timers, whose messages answer each other forever. */
 const maxStepsWithoutWaiting = 300
 
 const isRepair = kindsWith(({ isAvoided, isFault }) => isAvoided && !isFault)

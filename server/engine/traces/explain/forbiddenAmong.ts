@@ -31,7 +31,7 @@ export function forbiddenAmong(
   return violatingPathsOf(property, holds, numberOf, observed, (state) => state === 0 && property.demand === 'once')
 }
 
-/** Does a path violate a property, if its states from the index `start` on repeat for ever? */
+/** Does a path violate a property, if its states from the index `start` on repeat forever? */
 export function violatesFrom(
   path: readonly VectorPair[],
   start: number,

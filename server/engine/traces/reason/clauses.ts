@@ -29,7 +29,7 @@ import {
 
 /** The states that facts are about. */
 export interface Scene {
-  /** `now`: one state. `step`: the states before and after a step. `for ever`: states in all of which the facts hold. */
+  /** `now`: one state. `step`: the states before and after a step. `forever`: states in all of which the facts hold. */
   readonly tense: 'now' | 'step' | 'for ever'
   readonly states: readonly StateView[]
   /** For a fact with a wrong value: the value that would satisfy the property, if there is exactly one. */

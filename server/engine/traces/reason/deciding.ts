@@ -34,7 +34,7 @@ const thoroughShare = 0.3
 /**
  * @param given arguments of the predicate
  * @param run states of the trace, from which other values of facts are taken
- * @param lasting states that repeat for ever. Facts that hold in all of them are preferred.
+ * @param lasting states that repeat forever. Facts that hold in all of them are preferred.
  * @returns `undefined` if the predicate cannot be followed
  */
 export function decisionOf(

@@ -1,4 +1,4 @@
-/** Reason of a violated liveness property: what never comes true, and what repeats for ever. */
+/** Reason of a violated liveness property: what never comes true, and what repeats forever. */
 import { actionKinds, actionTraits, kindsWithNode, type NameAbout } from '../../../common/report/actionKinds.js'
 import { shortened } from '../../../common/util/amounts.js'
 import { unlessThrown } from '../../../common/util/errors.js'
@@ -14,7 +14,7 @@ type Liveness = Exclude<Extract<KnownProperty, { decidedBy: 'path' }>, { demand:
 /** Is this a value on which `settles` may settle? */
 export const hasValue = (value: unknown): boolean => value !== undefined && value !== null && value !== false
 
-/** What goes wrong for ever, as the body of a sentence. @param loop number of the first state of the loop */
+/** What goes wrong forever, as the body of a sentence. @param loop number of the first state of the loop */
 export function neverTrue(story: Story, property: Liveness, loop: number): Reason | undefined {
   if (property.kind === 'settles') return unsettled(story, property.value, loop)
   const { states } = story
@@ -103,7 +103,7 @@ export function repeatedText(story: Story, loop: number): string {
   if (actions.length === 0) return story.haveRunsEnded ? 'All runs have ended.' : 'Nothing more has to happen.'
   const steps = trace.steps.slice(loop).filter(({ action }) => action.type !== 'tick')
   if (steps.length === 0) return 'Only time passes.'
-  if (steps.length === 1) return `What repeats for ever: ${shortened(steps[0].text, maxStepChars)}.`
+  if (steps.length === 1) return `What repeats forever: ${shortened(steps[0].text, maxStepChars)}.`
   const names = (texts: readonly string[]) => [...new Set(texts)]
   const messages = (what: string, ...types: string[]) => {
     const all = names(
@@ -129,8 +129,8 @@ export function repeatedText(story: Story, loop: number): string {
     ...messages('lost', 'lose'),
     ...messages('delivered', 'deliver', 'duplicate'),
   ]
-  if (parts.length === 0) return `The last ${actions.length} steps repeat for ever.`
-  return `What repeats for ever: ${parts.slice(0, 3).join('; ')}.`
+  if (parts.length === 0) return `The last ${actions.length} steps repeat forever.`
+  return `What repeats forever: ${parts.slice(0, 3).join('; ')}.`
 }
 
 function timersText(timers: readonly { readonly node: string; readonly timer: string }[]): string[] {

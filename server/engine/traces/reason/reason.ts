@@ -256,9 +256,9 @@ function monitorText({ trace, replayed, last }: Story): string | undefined {
   const values = Object.entries(shown[last]?.context ?? {}).map(([key, value]) => keyWithValue(key, value, ids))
   const holding = values.length > 0 ? `, with ${listed(values)}` : ''
   if (trace.loop !== undefined) {
-    if (entered > trace.loop) return `the monitor loops for ever, in states that are all tagged \`pending\`${holding}`
+    if (entered > trace.loop) return `the monitor loops forever, in states that are all tagged \`pending\`${holding}`
     const cause = emitted(entered)
-    return `${cause ? `${cause}, and from then on ` : ''}the monitor waits for ever in ${places[last]}${holding}`
+    return `${cause ? `${cause}, and from then on ` : ''}the monitor waits forever in ${places[last]}${holding}`
   }
   const cause = emitted(entered)
   const end = monitors[last]

@@ -80,7 +80,7 @@ function flawText(serial: object, state: object): string {
   const waiting = waitingIn(protocol, state as State).flatMap(({ id, context: { runs } }) =>
     runs.map((run: { id: number; open: { at: number }[]; history: { service?: string }[] }) => {
       const service = run.history[run.open[0]?.at]?.service
-      return `${runs.length > 1 ? `run #${run.id} of ${id}` : id} ${service ? `never gets an answer from ${service}` : 'waits for ever'}`
+      return `${runs.length > 1 ? `run #${run.id} of ${id}` : id} ${service ? `never gets an answer from ${service}` : 'waits forever'}`
     }),
   )
   if (waiting.length > 0) return `${waiting.length > 1 ? 'Runs hang' : 'A run hangs'}: ${listed(waiting)}.`

@@ -1,5 +1,5 @@
 /**
- * Ends the kernel from a thread of its own. The kernel itself may be busy for ever, or use memory that no option of
+ * Ends the kernel from a thread of its own. The kernel itself may be busy forever, or use memory that no option of
  * Node.js limits. It also ends a call of a protocol's code that never returns; see `endlessCalls.ts`.
  */
 import { Worker } from 'node:worker_threads'

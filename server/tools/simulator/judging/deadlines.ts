@@ -26,7 +26,7 @@ interface Claim {
   readonly whenever: number | undefined
   /**
    * `once`: `until` must hold once. `each`: once after each `whenever`. `again`: each time `until` ends, it must come
-   * back. `for ever`: `until` must hold from `time` on without a break. `one value`: its value must not change from
+   * back. `forever`: `until` must hold from `time` on without a break. `one value`: its value must not change from
    * `time` on.
    */
   readonly mode: 'once' | 'each' | 'again' | 'for ever' | 'one value'

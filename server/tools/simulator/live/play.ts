@@ -35,7 +35,7 @@ const maxRecorded = { frames: 80, parts: 10_000 }
 const maxKeys = 3
 const empty = /^(?:0|null|undefined|false|""|\[\]|\w*\{\})$/
 
-/** Equal timers would run out in the same microsecond for ever, which no real clocks do. */
+/** Equal timers would run out in the same microsecond forever, which no real clocks do. */
 const driftingClock = { clock: { drift: { min: -0.1, max: 0.1 } } }
 
 /**

@@ -253,7 +253,7 @@ function* withFewerFaults(
   if (!(yield* attempt(chances, timeline))) return first
   const chaos = Object.keys(chances).length > 0 && (yield* attempt({}, timeline)) ? {} : chances
   if (timeline.length === 0 || effort.isOver || (yield* attempt(chaos, []))) return best
-  // If a fault lasts for ever, a right design may miss a goal too. So a repair goes only with its fault.
+  // If a fault lasts forever, a right design may miss a goal too. So a repair goes only with its fault.
   const repairs = repairsIn(mayBeOverdue(first, property) ? timeline : [])
   const ends = new Set(repairs.values())
   const withRepairs = (some: readonly TimedFault[]) => {

@@ -214,7 +214,7 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
       3000,
     ],
   ],
-  // Mutants that never change the map hand over for ever, and reach the limit on states.
+  // Mutants that never change the map hand over forever, and reach the limit on states.
   // Without a crash or a client, the disks, `get` and `lookUp` go untested. No key lies on the boundary of a tablet.
   tablets: [['table', 'table.with({ timing: kit.synchronous({ delta: 0 }) })', 10_000]],
   // With a single expiry the tolerant server needs no lock, and sees no token older than the previous one.

@@ -230,7 +230,7 @@ export const designs: Readonly<Record<string, readonly Row[]>> = {
   raft: [wrong('design', 'server', 'election safety', { needsHunt: true })],
   'raft-advanced': [
     right('fourTerms', 'server', ['declared', 'limit', 'limit'], { states: 1000 }),
-    right("timed('Timed', 40)", 'server', ['holds', 'holds', 'limit'], { only: ['one server leads for ever'] }),
+    right("timed('Timed', 40)", 'server', ['holds', 'holds', 'limit'], { only: ['one server leads forever'] }),
   ],
   'raft-log': [
     right('raft', 'server', ['declared', 'limit', 'limit'], { states: 1000 }),

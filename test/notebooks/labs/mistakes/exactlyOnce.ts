@@ -3,7 +3,7 @@ import type { Trials } from '../lab.js'
 const isNext = 'event.number === expectedOf(context, event)'
 const stuck = /the goal “all are done” is still not reached/
 const misdelivered = /The camp delivers “.*”, but|is done, but/
-const endless = /The monitor waits for ever/
+const endless = /The monitor waits forever/
 const restless = /✗ violated nobody keeps sending/
 
 /** After so many retries, the general goes to the state `target`. */

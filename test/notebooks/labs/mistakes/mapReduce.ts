@@ -98,7 +98,7 @@ export const mapReduce: Trials = {
         { 'unmapped: rotated(unmapped)': 'unmapped' },
       ],
       [
-        'a worker waits for the file server for ever',
+        'a worker waits for the file server forever',
         { stage: 3, trial: 2 },
         stuck,
         { "after: { 2000: { target: 'asking', actions: ask } },": '' },

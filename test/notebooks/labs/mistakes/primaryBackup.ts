@@ -2,7 +2,7 @@ import type { Trials } from '../lab.js'
 
 const wrong = /“like one server” is violated|Counterexample for “like one server”/
 const stuck = /the goal “every operation is answered” is still not reached/
-const endless = /The monitor waits for ever/
+const endless = /The monitor waits forever/
 const forward = "enqueue(send('server2', { type: 'forward'"
 const countTries = 'const tries = context.job ? context.tries + 1 : 0; enqueue.assign({ tries })'
 const getAtOnce =

@@ -102,7 +102,7 @@ function starvation(): Trace {
   ask('client1')
   ask('client2')
   ask('client2')
-  const trace = builder.trace('everybody is served', 'client2 asks for ever and is never served.')
+  const trace = builder.trace('everybody is served', 'client2 asks forever and is never served.')
   return { ...trace, loop: 3, shortest: false }
 }
 

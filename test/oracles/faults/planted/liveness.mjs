@@ -21,7 +21,7 @@ export const liveness = {
     replace: 'return isSame ? []',
     by: 'return true ? []',
     trap: 'test/server/engine/search/liveness/fairnessTraps.test.ts',
-    test: 'a timer that is reset for ever need not fire',
+    test: 'a timer that is reset forever need not fire',
   },
   livenessHoldsAfterCut: {
     file: 'server/engine/checker/pathVerdict.ts',

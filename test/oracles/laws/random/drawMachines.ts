@@ -71,7 +71,7 @@ const someActions = fc.array(weighted([2, actionSpec], [1, watchdog]), { maxLeng
 const anywhere = { in: undefined, guard: undefined, target: undefined }
 const echo = { do: 'reply', type: 'a', to: 0 } as const
 
-/** Rules that can go on for ever, which random rules seldom do: an echo, and two kinds of heartbeat. */
+/** Rules that can go on forever, which random rules seldom do: an echo, and two kinds of heartbeat. */
 const motor: fc.Arbitrary<Rule> = fc.oneof(
   someActions.map((actions): Rule => ({ ...anywhere, on: 'a', actions: [echo, ...actions] })),
   someActions.map((actions): Rule => ({ ...anywhere, in: 's0', on: 'after', target: 's0', actions })),

@@ -259,7 +259,7 @@ function timingFor({ holds }: DataSpec, timing: Timing): Timing {
   return holds === 'lease' ? { ...timing, tick } : { ...timing, tick, skew: undefined, horizon: undefined }
 }
 
-/** Protocols whose properties ask what must happen. Their timers and messages often repeat for ever. */
+/** Protocols whose properties ask what must happen. Their timers and messages often repeat forever. */
 export const livenessSpec: fc.Arbitrary<ProtocolSpec> = fc
   .tuple(protocolSpec, sometimes(40, fed))
   .map(([spec, rule]) => ({

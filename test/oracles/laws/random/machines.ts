@@ -126,7 +126,7 @@ export interface Traits {
   /** Set if p is a handler, and q its service. */
   readonly handler?: HandlerSpec | undefined
   readonly data: DataSpec
-  /** How often a node may do what would let the state space grow for ever; `undefined`: without end. */
+  /** How often a node may do what would let the state space grow forever; `undefined`: without end. */
   readonly fuel: number | undefined
   readonly records: 'operations' | 'transactions' | undefined
   /** Are operations those of `listMap`, and not of a register? */

@@ -11,7 +11,7 @@ export function withSlip(spec: ProtocolSpec, choice: number): ProtocolSpec {
   return { ...spec, properties: [...spec.properties, { kind: 'always', claim, other: claim, slip }] }
 }
 
-/** In every fourth protocol, the first role may rest, or poll for ever without a delay. With a timing, that stops time. */
+/** In every fourth protocol, the first role may rest, or poll forever without a delay. With a timing, that stops time. */
 export function withTrap(spec: ProtocolSpec, choice: number): ProtocolSpec {
   if (choice % 4 !== 1) return spec
   const poll: Rule = { in: 's1', on: 'after', guard: undefined, target: 's1', actions: [] }

@@ -47,7 +47,7 @@ export const storeUses = {
     q.receive().then(({ changeVisibility }) => changeVisibility(20).then(() => 1)),
   ),
   twoKeys: using(keyValueStore({ key: '1', other: '1' }), (q) => q.del('key', 'other')),
-  // The row that is there keeps a handler that repeats from taking numbers for ever.
+  // The row that is there keeps a handler that repeats from taking numbers forever.
   sequence: using(rowStore({ rows: [{ id: 1, n: 0 }] }, { columns: { rows: { n: 'number' } } }), (q) =>
     q.transaction(async ({ rows }) => {
       const [found] = await rows.select({ n: 1 })

@@ -43,7 +43,7 @@ export function assertFair(trace: Trace, spec: ProtocolSpec, fairness: Fairness)
   if (fairness.rejections === 'finite')
     assert.ok(
       !repeated.some(({ action }) => action.type === 'lose' && 'node' in action),
-      `a queue rejects for ever:${story}`,
+      `a queue rejects forever:${story}`,
     )
   if (spec.timing.kind === 'partially synchronous') {
     assert.ok(

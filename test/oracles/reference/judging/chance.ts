@@ -17,7 +17,7 @@ interface Edge {
 
 /**
  * @param edges all edges of the states
- * @param fairSets finds the largest sets that a fair path can visit for ever, in any graph
+ * @param fairSets finds the largest sets that a fair path can visit forever, in any graph
  * @returns the states of each set
  */
 export function setsDespiteLuck<E extends Edge>(

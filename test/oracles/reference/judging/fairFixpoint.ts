@@ -1,6 +1,6 @@
 /**
  * A second way to find out if a fair path violates a property. It uses neither strongly connected components nor a
- * search for loops, but the greatest set of states in which a fair path can stay for ever: a fixpoint as in Emerson and
+ * search for loops, but the greatest set of states in which a fair path can stay forever: a fixpoint as in Emerson and
  * Lei, "Efficient model checking in fragments of the propositional mu-calculus", LICS 1986.
  *
  * A strongly fair action must be taken again and again, or must at some point never be possible again. So the fixpoint
@@ -105,12 +105,12 @@ export function livenessViolations(
 
 const meets = (some: Iterable<number>, others: ReadonlySet<number>) => [...some].some((state) => others.has(state))
 
-/** States from which a path inside of a set leads to a fair path that stays in the set for ever. */
+/** States from which a path inside of a set leads to a fair path that stays in the set forever. */
 const intoWithin = (moves: readonly Move[][], within: ReadonlySet<number>, all: readonly number[]) =>
   reaching(moves, within, forEver(moves, within, all))
 
 /**
- * States from which a fair path can stay in a set for ever and visit some state of each of `visits` again and again.
+ * States from which a fair path can stay in a set forever and visit some state of each of `visits` again and again.
  */
 function forEver(
   possibleMoves: readonly Move[][],

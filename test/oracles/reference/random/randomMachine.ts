@@ -26,7 +26,7 @@ interface TransitionSpec {
   readonly actions: readonly ActionSpec[]
 }
 
-/** A transition to a later sibling. Such transitions cannot go on for ever. */
+/** A transition to a later sibling. Such transitions cannot go on forever. */
 interface Skip {
   readonly guard: GuardSpec
   readonly by: number

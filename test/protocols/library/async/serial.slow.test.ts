@@ -339,7 +339,7 @@ longTest('a run that waits for a promise in memory hangs, also in a replay and i
     gate = undefined
   })
   const { trace } = (await check(twice(counter, forgetful))).properties.serial
-  assert.equal(trace?.reason, 'A run hangs: api1 waits for ever.')
+  assert.equal(trace?.reason, 'A run hangs: api1 waits forever.')
   const replayed = await replay(twice(counter, forgetful), runOf(trace!) ?? [])
   assert.equal(replayed.properties.serial.trace?.reason, trace?.reason)
   const explored = await explore(twice(counter, forgetful), { from: trace })

@@ -19,8 +19,8 @@ function run(cell: string): Promise<CheckReport> {
 
 test('the regression cell of a trace repeats its steps, and fails if they are a counterexample', async () => {
   for (const { trace, property } of tracesOfReport(await checked())) {
-    const cell = regressionCell(trace, 'kept\nfor ever', 'request', true)
-    assert.match(cell, /^\/\/ kept for ever\n/)
+    const cell = regressionCell(trace, 'kept\nforever', 'request', true)
+    assert.match(cell, /^\/\/ kept forever\n/)
     assert.match(cell, /^import \{ replay \} from 'protocol-notebook'$/m)
     const report = await run(cell)
     const again = report.properties[taken].trace as Trace

@@ -132,16 +132,16 @@ test('the picture and the list of steps mark the loop of a trace', () => {
     { type: 'crash', node: 'a1' },
   ]
   const looping = reportText(reportOf({ ...traceOf(actions), loop: 1 }))
-  assert.match(looping, /: 1 step, then 2 that repeat for ever$/m)
+  assert.match(looping, /: 1 step, then 2 that repeat forever$/m)
   const order = (text: string) =>
     [...text.matchAll(/── (.*) ──|^ {2}(\d) {2}[✖↻]|^ {2}(\d) {2}\w/gm)].map(
       ([, rule, drawn, told]) => rule ?? drawn ?? told,
     )
-  const expected = ['1', 'repeats for ever', '2', '3', 'back to the state after step 1']
+  const expected = ['1', 'repeats forever', '2', '3', 'back to the state after step 1']
   assert.deepEqual(order(looping), [...expected, ...expected])
   const staying = reportText(reportOf({ ...traceOf(actions.slice(0, 1)), loop: 1 }))
   assert.match(staying, /: 1 step$/m)
-  assert.deepEqual(order(staying), ['1', 'this state lasts for ever', '1', 'this state lasts for ever'])
+  assert.deepEqual(order(staying), ['1', 'this state lasts forever', '1', 'this state lasts forever'])
   const alone = reportText(reportOf({ ...traceOf(actions.slice(0, 1), ['a1']), loop: 1 }))
   assert.deepEqual(order(alone), order(staying), 'a single lane is narrower than the text')
 })

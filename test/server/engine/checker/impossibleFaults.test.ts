@@ -53,7 +53,7 @@ const cases: [name: string, declared: object, impossible: string[]][] = [
   ['no links', { network: { links: [], loss: once }, faults: { partition: once } }, ['loss', 'halves']],
   ['nothing is sent', { nodes: silent, network: { loss: 'unbounded', duplication: once } }, ['loss', 'duplication']],
   [
-    'messages wait for ever',
+    'messages wait forever',
     {
       nodes: { client: { machine: client }, server: silent.client },
       network: { unhandled: 'keep', loss: once, duplication: 'unbounded' },

@@ -16,7 +16,7 @@ function slowly(result: boolean, ms = 2): boolean {
   return result
 }
 
-/** Counts for ever, unless it fails at `most`. */
+/** Counts forever, unless it fails at `most`. */
 const counter = (most: number) =>
   createMachine({
     context: { count: 0 },

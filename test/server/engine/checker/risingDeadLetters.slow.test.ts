@@ -1,4 +1,4 @@
-/** Rounds that rise for ever, while messages pile up at a node that has crashed permanently. */
+/** Rounds that rise forever, while messages pile up at a node that has crashed permanently. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, createMachine } from 'xstate'

@@ -46,7 +46,7 @@ const candidate = createMachine({
 
 const hasOneLeader = ({ candidate }: Any) => candidate.filter((node: Any) => node.matches('leader')).length <= 1
 
-/** Candidates ask again and again, so the network grows for ever. */
+/** Candidates ask again and again, so the network grows forever. */
 const election = (changes: object, more: Properties = () => ({}), [candidates, voters] = [2, 1]) =>
   protocol({
     name: 'Election',
@@ -168,7 +168,7 @@ test('an unknown names what has ruled out each stronger search', async () => {
   assert.equal((await checked(pair({}, ({ always }) => ({ exists: always(exists) })))).obstacles, undefined)
 })
 
-test('an invariant gets its message sets beside a monitor that counts for ever', async () => {
+test('an invariant gets its message sets beside a monitor that counts forever', async () => {
   const counter = createMachine({
     context: { count: 0 },
     on: { asked: { actions: assign({ count: ({ context }) => context.count + 1 }) } },

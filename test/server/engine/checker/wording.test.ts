@@ -11,7 +11,7 @@ import { neverTaken } from '../../../../server/common/wording/transitions.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 
-/** A machine that counts for ever. */
+/** A machine that counts forever. */
 const counter = setup({ types: { context: {} as { count: number } } }).createMachine({
   context: { count: 0 },
   initial: 'counting',
@@ -73,7 +73,7 @@ test('where messages make the states infinite, no other network or timing is adv
   assert.equal(asSet.properties['it wakes up'].verdict, 'holds')
   assert.equal(
     asSet.properties['it wakes up'].text,
-    'It becomes true in every run, as long as deliveries and timers that stay possible are not put off for ever. All 3 reachable states were visited. It also holds with any number of messages.',
+    'It becomes true in every run, as long as deliveries and timers that stay possible are not put off forever. All 3 reachable states were visited. It also holds with any number of messages.',
   )
 })
 
@@ -103,11 +103,11 @@ test('a verdict on paths names the actions that are fair, and how fair they are'
   }
   assert.deepEqual(await judged({ inputs: 'weak' }), [
     'violated',
-    'deliveries, timers and inputs that stay possible are not put off for ever',
+    'deliveries, timers and inputs that stay possible are not put off forever',
   ])
   assert.deepEqual(await judged({ inputs: 'weak', deliveries: { call: 'strong' } }), [
     'holds',
-    'deliveries of call that are possible again and again, and other deliveries, timers and inputs that stay possible, are not put off for ever',
+    'deliveries of call that are possible again and again, and other deliveries, timers and inputs that stay possible, are not put off forever',
   ])
 })
 

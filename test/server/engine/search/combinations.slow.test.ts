@@ -48,7 +48,7 @@ function ticketsWith(features: readonly Feature[]): Protocol {
     context: { ticket: 1 },
     on: {
       ask: {
-        // Partial-order reduction gives up on a machine that could count for ever.
+        // Partial-order reduction gives up on a machine that could count forever.
         guard: ({ context }) => has('growing') || context.ticket < 3,
         actions: [
           assign({ ticket: ({ context }) => context.ticket + 1 }),

@@ -13,7 +13,7 @@ const process = fc.constantFrom('a', 'b', 'c')
 const key = fc.constantFrom('x', 'y')
 const value = fc.nat(2).map((number) => (number === 0 ? undefined : number))
 
-/** Writes at first, of which some get no response, and then reads that are repeated for ever. */
+/** Writes at first, of which some get no response, and then reads that are repeated forever. */
 const run = fc.record({
   writes: fc.array(fc.record({ process, key, value, isAnswered: fc.nat(3).map((number) => number > 0) }), {
     maxLength: 5,

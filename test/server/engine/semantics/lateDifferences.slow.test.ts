@@ -6,7 +6,7 @@ import { check } from '../../../../server/engine/checker/check.js'
 import { test } from '../../../effort.js'
 import { agree } from '../../../oracles/reference/agreement.js'
 
-/** One node with inputs that may happen for ever. */
+/** One node with inputs that may happen forever. */
 const alone = (machine: AnyStateMachine, ...types: string[]) =>
   protocol({
     name: 'alone',

@@ -51,7 +51,7 @@ scaledTest(
   },
 )
 
-test('what has no more influence is forgotten: reading for ever takes few states', () => {
+test('what has no more influence is forgotten: reading forever takes few states', () => {
   const engine = engineFor(register(0))
   let state = engine.initial
   for (let i = 0; i < 100; i++) {

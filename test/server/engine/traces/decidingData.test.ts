@@ -21,7 +21,7 @@ interface Asked {
 const grant = reply({ type: 'grant' }) as never
 const isCurrent = ({ context, event }: Asked) => event.epoch >= context.owners[event.slot].epoch
 
-/** The asker misses the new epoch, and asks with the old one for ever. */
+/** The asker misses the new epoch, and asks with the old one forever. */
 const staleAsker = (ask: object): Protocol =>
   protocol({
     name: 'Stale',

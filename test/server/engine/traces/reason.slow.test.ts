@@ -170,7 +170,7 @@ test('a lasso says what never comes true, and what repeats', async () => {
       }),
     }),
   )
-  const loop = ' What repeats for ever: the timer `10` fires at lamp1.'
+  const loop = ' What repeats forever: the timer `10` fires at lamp1.'
   assert.equal(properties.breaks.trace?.reason, `lamp1 is never \`broken\`.${loop}`)
   assert.equal(properties.rests.trace?.reason, `Again and again, lamp1 is \`on\`.${loop}`)
   assert.equal(

@@ -102,7 +102,7 @@ test('a missed deadline shows the last progress, the fault, and the loop once', 
   assert.ok(traceText(trace, plainLayout, true).match(/receives wait/g)!.length > 100)
 })
 
-test('a counter that rises for ever is no progress, and is named', async () => {
+test('a counter that rises forever is no progress, and is named', async () => {
   const { stall } = await crashed(job(20, { workers: 2, countsPolls: true }), 1150, 30_000)
   assert.match(stall!.text, /sets `given` to 11.* and keep changing `polls`\.$/)
 })

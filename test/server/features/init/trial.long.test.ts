@@ -58,7 +58,7 @@ const cases: [title: string, machine: string, output: RegExp, text?: RegExp][] =
   ['lets a promise fail that waits for others', 'batch', /actor "all" fails/],
   ['declares the actors of the application', 'panel', /never enters `unused`/, /system: { root: /],
   ['lets a machine send to an actor of its input', 'field', holds, /parent: 'outside'/],
-  ['passes the end of a line, and names it', 'greeter', /^✓.*may stay for ever in “welcome”/],
+  ['passes the end of a line, and names it', 'greeter', /^✓.*may stay forever in “welcome”/],
   ['names a state that needs a rare value', 'vault', /^✓.*need not enter “open”/],
   ['tries both answers of a guard that no value passes', 'signUp', /^✓(?!.*need not)/, /isCode: \(\) => choose/],
   ['gives a placeholder the fields that are read', 'scales', holds, /grams: 1/],

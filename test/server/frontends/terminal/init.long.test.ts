@@ -58,7 +58,7 @@ test('without types, the code of a machine gives them', async () => {
   writeFileSync(at('login.protocol.md'), read('login.protocol.md').replace('noDeadEnd({ except: [', `$&${line}`))
   const accepted = await run('run', '--types', 'ignore', at('login.protocol.md'))
   assert.equal(accepted.code, 0, accepted.out)
-  assert.match(accepted.out, /may stay for ever in “broken”/)
+  assert.match(accepted.out, /may stay forever in “broken”/)
 })
 
 test('--no-trial writes the proposal as it is', async () => {

@@ -15,7 +15,7 @@ test('a protocol of a notebook becomes a module and a configuration', async () =
     const { code, out } = await run('tla', notebook, '--protocol', 'twoPhase', '--folder', folder)
     assert.equal(code, 0)
     assert.match(out, /TLC should find \d+ distinct states/)
-    assert.match(out, /Without “nobody waits for ever”, because it is of the kind leadsTo/)
+    assert.match(out, /Without “nobody waits forever”, because it is of the kind leadsTo/)
     assert.match(readFileSync(join(folder, 'TwoPhaseCommit.tla'), 'utf8'), /^---- MODULE TwoPhaseCommit ----/)
     assert.match(readFileSync(join(folder, 'TwoPhaseCommit.cfg'), 'utf8'), /^INVARIANT IsAllOrNone$/m)
     const refused = await run('tla', notebook, '--protocol', 'crashing', '--folder', folder)

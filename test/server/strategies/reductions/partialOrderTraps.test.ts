@@ -46,7 +46,7 @@ const indirectReads: readonly ((node: Seen) => boolean)[] = [
 testTrapsEverywhere(
   { 'partial order in the core': core, 'direct partial order': direct },
   {
-    'a loop of invisible steps postpones no other step for ever': {
+    'a loop of invisible steps postpones no other step forever': {
       p: { s0: later('s1'), s1: later('s0') },
       q: { s0: later('bad') },
     },

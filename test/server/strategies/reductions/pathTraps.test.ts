@@ -119,7 +119,7 @@ for (const [title, trap] of Object.entries(traps)) {
   })
 }
 
-/** `q` asks for ever, and with each question sends a message that nobody handles. */
+/** `q` asks forever, and with each question sends a message that nobody handles. */
 const chatty = (model: object, property: Trap['property']) =>
   protocolOf({
     p: { s0: { on: { ask: { actions: reply({ type: 'answer' }) } } } },

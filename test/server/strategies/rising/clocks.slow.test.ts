@@ -180,9 +180,9 @@ test('a horizon that is too short is noticed', async () => {
     name: 'waiting',
     nodes: { node: { machine: patient } },
     timing: synchronous({ delta: 10, skew: 0, horizon: 30 }),
-    properties: ({ always }) => ({ 'it waits for ever': always(({ node: [node] }) => !node.matches('over')) }),
+    properties: ({ always }) => ({ 'it waits forever': always(({ node: [node] }) => !node.matches('over')) }),
   })
-  assert.equal((await check(waiting)).properties['it waits for ever'].verdict, 'violated')
+  assert.equal((await check(waiting)).properties['it waits forever'].verdict, 'violated')
 })
 
 test('simulated clocks have the offset, the drift and the jumps of the scenario', async () => {
@@ -212,7 +212,7 @@ test('simulated clocks have the offset, the drift and the jumps of the scenario'
   assert.deepEqual([last('clock1'), last('clock2'), last('clock3')], [1400, 950, 810])
 })
 
-longTest('paths go on for ever, although each date comes once', async () => {
+longTest('paths go on forever, although each date comes once', async () => {
   const server = setup({ types: { context: {} as { turn: number } }, delays: { term: 20 } }).createMachine({
     context: { turn: 1 },
     initial: 'lent',

@@ -95,7 +95,7 @@ const electing = (forgets = false, next = (term: number) => term + 1) =>
     }),
   })
 
-test('a check ends although terms grow for ever', async () => {
+test('a check ends although terms grow forever', async () => {
   const { properties, statistics, assumptions } = await check(electing())
   assert.equal(properties['one leader in each term'].verdict, 'holds')
   assert.match(properties['one leader in each term'].text, /only grow .* probed, not proved\. Only runs with /)
@@ -179,7 +179,7 @@ test('a start with term 1 is refused only if the node can start again', async ()
   }
 })
 
-test('a run that goes on for ever raises the numbers in its loop', async () => {
+test('a run that goes on forever raises the numbers in its loop', async () => {
   const raising = setup({ types: { context: {} as { ballot: number } }, delays: { pause: 100 } }).createMachine({
     context: { ballot: 1 },
     initial: 'waiting',

@@ -54,7 +54,7 @@ const waiting = (rule: Rule) =>
     name: 'waiting',
     nodes: { node: { machine: machineOf(rule) } },
     timing: synchronous({ delta: 10, skew: 0, horizon: 50 }),
-    properties: ({ always }) => ({ 'it waits for ever': always(({ node: [node] }) => !node.matches('found')) }),
+    properties: ({ always }) => ({ 'it waits forever': always(({ node: [node] }) => !node.matches('found')) }),
   })
 
 /** Checks a protocol whose rule applies at last, but not within the limit on states. */
@@ -83,7 +83,7 @@ for (const [name, rule] of Object.entries(rules)) {
 test('a machine that adds, subtracts and compares times has no such rule', async () => {
   const rule: Rule = (now, { at }) => at > 0 && now - at > 30 && now < at + 20
   const { properties, statistics, assumptions } = await check(waiting(rule))
-  assert.equal(properties['it waits for ever'].verdict, 'holds')
+  assert.equal(properties['it waits forever'].verdict, 'holds')
   assert.ok(statistics.complete)
   assert.match(assumptions.join('\n'), /^the date makes no difference, nor does the age of times older than 50 ms/m)
 })

@@ -205,7 +205,7 @@ test('overlapping faults each hold as long as their entries say, and replay', as
   assert.equal((await run({ timeline: report.run.timeline as never })).run.hash, report.run.hash)
 })
 
-test('a client asks again after a restart or after giving up, and is named if it waits for ever', async () => {
+test('a client asks again after a restart or after giving up, and is named if it waits forever', async () => {
   assert.equal(answered(await run({ network: lossy, timeline: ({ at }) => [at(1005).crash('client1').for(95)] })), 95)
   const outage: SimulationOptions = { network: lossy, timeline: ({ at }) => [at(1005).crash('server1').for(50)] }
   const impatient = protocol({

@@ -195,7 +195,7 @@ export class Journal {
     noteActorIn(holder)
   }
 
-  /** A dropped object must not stay among the holders of its parts, or each `assign` would add one for ever. */
+  /** A dropped object must not stay among the holders of its parts, or each `assign` would add one forever. */
   #release(): void {
     for (const watched of this.#dropped) {
       if (watched.holders.size > 0 || watched.isDropped) continue

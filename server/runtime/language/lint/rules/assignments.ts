@@ -137,7 +137,7 @@ export const unbounded: Rule = {
       }
 
       for (const state of machine.states) {
-        const entering = `"${state.key}" is entered, which may repeat for ever`
+        const entering = `"${state.key}" is entered, which may repeat forever`
         yield* growing(state.entry, entering, (loops, key) => loops.enters(state, key))
         for (const each of state.transitions)
           yield* growing(each.actions, occasionText(state, each), (loops, key) => loops.repeats(each, key))
@@ -155,8 +155,8 @@ function loopsIn(functions: Functions, protocol: DeclaredProtocol): Endless {
 function occasionText({ key }: StateNode, { trigger }: Transition): string {
   if (trigger.kind === 'after') return 'this timer fires'
   return trigger.kind === 'event'
-    ? 'this message arrives, which may repeat for ever'
-    : `this transition leaves "${key}", which may repeat for ever`
+    ? 'this message arrives, which may repeat forever'
+    : `this transition leaves "${key}", which may repeat forever`
 }
 
 function isBounded(index: MachineIndex, protocol: DeclaredProtocol): boolean {

@@ -162,7 +162,7 @@ function keepsUp(index: MachineIndex, machine: Machine, always: Transition, keys
   )
 }
 
-/** Adds an empty `assign` after the change. If the change might not happen, that would repeat for ever. */
+/** Adds an empty `assign` after the change. If the change might not happen, that would repeat forever. */
 function repeating({ reader }: MachineIndex, { stack }: Access): { fix?: Fix } {
   const owner = ts.findAncestor(stack[0], isLiteralFunction)
   if (!owner || !ts.isCallExpression(owner.parent) || calledName(owner.parent) !== 'enqueueActions') return {}

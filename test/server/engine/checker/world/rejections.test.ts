@@ -1,4 +1,4 @@
-/** `fairness: { rejections: 'finite' }`: a full queue does not drop for ever. */
+/** `fairness: { rejections: 'finite' }`: a full queue does not drop forever. */
 import assert from 'node:assert/strict'
 import { setup } from 'xstate'
 import {
@@ -62,6 +62,6 @@ longTest('finitely many rejections may come before a loop, but not in it', async
 test('a lasso of rejections names the assumption, and a verdict states it', async () => {
   assert.match((await check(bakery({}))).properties.served.text, /`fairness: \{ rejections: 'finite' \}`/)
   const { assumptions, properties } = await check(bakery({ rejections: 'finite' }))
-  assert.ok(assumptions.includes('full queues do not reject messages for ever'))
-  assert.match(properties.served.text, /, and full queues do not reject messages for ever\./)
+  assert.ok(assumptions.includes('full queues do not reject messages forever'))
+  assert.match(properties.served.text, /, and full queues do not reject messages forever\./)
 })

@@ -132,7 +132,7 @@ test('system.get finds the declared actors, and only their declared fields', asy
   assert.equal(await outcomeOf(withRoot({ enter }, { user: 'ann' })), 'violated')
   assert.equal(await outcomeOf(withRoot({ enter }, { user: null })), 'holds')
   await assert.rejects(outcomeOf(withRoot({ enter })), /reads root\.context\.user.*option system/)
-  // Without the actor, XState would send the event to the machine itself, for ever.
+  // Without the actor, XState would send the event to the machine itself, forever.
   const save = { type: 'save' }
   const actions = [
     sendTo(({ system }) => system.get('root'), save),

@@ -22,7 +22,7 @@ const endsAlmostSurely: Claim = ({ eventually }) =>
 const trying = (wins: () => boolean) =>
   graph({ first: { try: [{ guard: wins, target: 'done' }, { target: 'first' }] }, done: {} })
 
-trap('a coin is not unlucky for ever', { ...trying(() => toss(0.01)), holds: endsAlmostSurely, violated: ends })
+trap('a coin is not unlucky forever', { ...trying(() => toss(0.01)), holds: endsAlmostSurely, violated: ends })
 
 trap('a choice is not chance', { ...trying(() => choose(true, false)), violated: endsAlmostSurely })
 

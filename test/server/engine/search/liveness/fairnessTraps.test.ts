@@ -105,7 +105,7 @@ trap('only strong fairness delivers one of the messages that are lost again and 
   violated: becomes(hearsOrLosesAll),
 })
 
-trap('a full queue may reject messages for ever', {
+trap('a full queue may reject messages forever', {
   ...repeating,
   capacity: { b: { queue: 0 } },
   holds: becomes(hears('x'), { rejections: 'finite' }),
@@ -136,7 +136,7 @@ const timingOut = (on: object) => ({
   inputs: { a: events('unbounded', 'go') },
 })
 
-trap('a timer that is reset for ever need not fire', {
+trap('a timer that is reset forever need not fire', {
   ...timingOut({ go: { target: 'waiting', reenter: true } }),
   violated: ends(),
 })

@@ -136,7 +136,7 @@ test('within a bound that cuts, a lasso inside is found, and nothing holds', asy
   assert.equal((await check(bounded({}))).properties.asks.verdict, 'violated')
 })
 
-test('a state of a monitor that is tagged pending must not last for ever', async () => {
+test('a state of a monitor that is tagged pending must not last forever', async () => {
   const watched = (loss: boolean) =>
     protocol({
       name: 'watched',
@@ -248,13 +248,13 @@ test('fairness can be given for one property only', async () => {
       const isContent = ({ asker: [node] }: Parameters<typeof waits>[0]) => node!.matches('content')
       return {
         'as declared': leadsTo(waits, isContent),
-        'if nothing is lost for ever': leadsTo(waits, isContent, { fairness: { deliveries: 'strong' } }),
+        'if nothing is lost forever': leadsTo(waits, isContent, { fairness: { deliveries: 'strong' } }),
       }
     },
   })
   const { properties } = await check(lossy)
   assert.equal(properties['as declared'].verdict, 'violated')
-  const { verdict, text } = properties['if nothing is lost for ever']
+  const { verdict, text } = properties['if nothing is lost forever']
   assert.equal(verdict, 'holds')
   // The input is fair as the protocol declares it.
   assert.match(

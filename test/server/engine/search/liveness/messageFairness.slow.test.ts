@@ -15,7 +15,7 @@ import { agree } from '../../../../oracles/reference/agreement.js'
 
 type Letter = { type: 'letter'; to: 'nobody' | 'anna' }
 
-/** Letters to nobody are returned and sent again, for ever. */
+/** Letters to nobody are returned and sent again, forever. */
 const post = setup({ types: { events: {} as Message<{ type: 'returned' }> } }).createMachine({
   entry: [send('office1', { type: 'letter', to: 'nobody' }), send('office1', { type: 'letter', to: 'anna' })],
   on: { returned: { actions: reply({ type: 'letter', to: 'nobody' }) } },
@@ -46,7 +46,7 @@ const letters = (network: Network, fairness: Fairness = {}) =>
 const verdictOf = async (subject: Parameters<typeof agree>[0]) =>
   Object.values((await agree(subject, 50, 1000))!.answer.properties)[0]!.verdict
 
-test('a message that is sent again for ever does not stand for another', async () => {
+test('a message that is sent again forever does not stand for another', async () => {
   for (const network of [{}, { order: 'fifo' }, { duplication: 'unbounded' }, { loss: { max: 0 } }] as const) {
     assert.equal(await verdictOf(letters(network) as never), 'holds', JSON.stringify(network))
   }
@@ -57,7 +57,7 @@ test('a message that is sent again for ever does not stand for another', async (
   )
 })
 
-/** Sends two items in turns for ever, over a link that may lose any of them. */
+/** Sends two items in turns forever, over a link that may lose any of them. */
 const sender = setup({}).createMachine({
   initial: 'left',
   states: {
@@ -86,12 +86,12 @@ const link = (deliveries: 'weak' | 'strong') =>
     }),
   })
 
-longTest('over a lossy link whatever is sent for ever arrives, if deliveries are strongly fair', async () => {
+longTest('over a lossy link whatever is sent forever arrives, if deliveries are strongly fair', async () => {
   assert.equal(await verdictOf(link('strong') as never), 'holds')
   assert.equal(await verdictOf(link('weak') as never), 'violated')
 })
 
-test('a timer without an id that is set again for ever does not stand for another', async () => {
+test('a timer without an id that is set again forever does not stand for another', async () => {
   const oven = setup({ types: { events: {} as { type: 'done'; dish: string } } }).createMachine({
     initial: 'baking',
     entry: [raise({ type: 'done', dish: 'bread' }, { delay: 5 }), raise({ type: 'done', dish: 'cake' }, { delay: 5 })],
@@ -120,7 +120,7 @@ test('a timer without an id that is set again for ever does not stand for anothe
 
 const countedLink = (copies: boolean) => link('strong').with({ network: { duplication: { max: copies ? 1 : 0 } } })
 
-test('where only a bound on messages leaves it open, what is sent for ever arrives all the same', async () => {
+test('where only a bound on messages leaves it open, what is sent forever arrives all the same', async () => {
   for (const copies of [false, true]) {
     const bounded = {
       ...countedLink(copies),

@@ -33,7 +33,7 @@ const timeout = (id?: string) => raise({ type: 'timeout' }, { delay: 30, ...(id 
 const waiting = (state: object) =>
   createMachine({ initial: 'waiting', on: { timeout: '.done' }, states: { waiting: state, done: {} } })
 
-test('a timer that is set again for ever need not fire, whatever its fairness is', async () => {
+test('a timer that is set again forever need not fire, whatever its fairness is', async () => {
   const followers = [
     waiting({ after: { 30: 'done' }, on: { beat: { target: 'waiting', reenter: true, actions: ack } } }),
     waiting({ entry: timeout('t'), on: { beat: { actions: [cancel('t'), timeout('t'), ack] } } }),
@@ -45,7 +45,7 @@ test('a timer that is set again for ever need not fire, whatever its fairness is
   }
 })
 
-test('a timer that stays must fire, while another one is set again for ever', async () => {
+test('a timer that stays must fire, while another one is set again forever', async () => {
   const other = raise({ type: 'other' }, { delay: 30, id: 'other' })
   for (const id of ['t', undefined]) {
     const follower = waiting({ entry: timeout(id), on: { beat: { actions: [cancel('other'), other, ack] } } })

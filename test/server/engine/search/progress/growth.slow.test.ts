@@ -1,4 +1,4 @@
-/** A check names the part of a protocol that may grow for ever, but not a part that stops growing. */
+/** A check names the part of a protocol that may grow forever, but not a part that stops growing. */
 import '../../../../../server/features/handlers/index.js'
 import assert from 'node:assert/strict'
 import { assign, setup } from 'xstate'

@@ -141,7 +141,7 @@ test('a child that reads the order of a Set gets every order', async () => {
   assert.deepEqual(await seen(model, ({ p }) => p[0].context.text), ['', 'a', 'ab', 'b', 'ba'])
 })
 
-longTest('a machine that tells a child and itself the same for ever is refused', async () => {
+longTest('a machine that tells a child and itself the same forever is refused', async () => {
   const again = [sendTo('kid', { type: 'go' }), ({ self }) => self.send({ type: 'go' })]
   const p = machine({ invoke: { id: 'kid', src: idle }, on: { go: { actions: again } } })
   await assert.rejects(check(declared({ nodes: { p: { machine: p } }, inputs: given('go') })), /does not stop/)
@@ -163,11 +163,11 @@ const refused = {
     assign({ ref: ({ spawn }) => spawn(idle, { id: 'kid' }).subscribe(() => {}) }),
     /a listener on the actor "kid"/,
   ],
-  'a step that spawns for ever': [
+  'a step that spawns forever': [
     [spawnChild(machine({ entry: sendParent({ type: 'go' }) }))],
     /more than 1,000 actors/,
   ],
-  'children that answer each other for ever': [
+  'children that answer each other forever': [
     [
       spawnChild(machine({ on: { ping: { actions: sendTo(({ self }) => self, { type: 'ping' }) } } }), { id: 'kid' }),
       sendTo('kid', { type: 'ping' }),

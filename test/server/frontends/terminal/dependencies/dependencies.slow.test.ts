@@ -89,7 +89,7 @@ test('data that changes during a run counts, until it turns out to be the output
   assert.deepEqual(afterWriting([], 'data.txt'), all)
 })
 
-test('two notebooks that write files do not start each other for ever', (context) => {
+test('two notebooks that write files do not start each other forever', (context) => {
   const project = projectOf(context)
   const all = ['a.protocol.md', 'b.protocol.md']
   for (const file of all) project.write(file, notebook("import * as fs from 'node:fs'\nfs.appendFileSync(log, 'x')"))

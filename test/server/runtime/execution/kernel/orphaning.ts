@@ -1,5 +1,5 @@
 /**
- * `node orphaning.js [CELL FOLDER]` runs a cell, by default one that loops for ever. It reports the process id that the
+ * `node orphaning.js [CELL FOLDER]` runs a cell, by default one that loops forever. It reports the process id that the
  * cell prints to its parent, which then kills this program.
  */
 import { tmpdir } from 'node:os'

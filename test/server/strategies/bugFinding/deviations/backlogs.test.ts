@@ -35,7 +35,7 @@ const clientWith = (onRetry: unknown[]) =>
   })
 const answers = { hello: { actions: reply({ type: 'welcome' }) }, query: { actions: reply({ type: 'result' }) } }
 const session = { a: clientWith([]), b: node({ on: answers }) }
-/** It greets for ever, but takes a query only in a state to which nothing leads. */
+/** It greets forever, but takes a query only in a state to which nothing leads. */
 const deaf = { ...session, b: node({ initial: 'deaf', states: { deaf: {}, awake: { on: answers } } }) }
 
 const asker = node({ initial: 'asking', states: { asking: retrying('asking', 'query', { result: 'done' }), done: {} } })
