@@ -3,6 +3,7 @@
  * expressions that they have written or sent. Nothing here guesses which of them is the mistake.
  */
 import { isDeepStrictEqual } from 'node:util'
+import { escapeRegExp, uniqBy } from 'es-toolkit'
 import { actionName, actsOn } from '../../../common/report/trace/actions.js'
 import { keyOfChange, placesOf } from '../../../common/report/trace/changes.js'
 import type { Change, Trace, TraceCondition, TraceStep } from '../../../common/report/trace/trace.js'
@@ -43,7 +44,7 @@ export function conditionsOf(trace: Trace, slice: readonly Dependency[], examine
     // Of a test in a loop or a callback, the result that came last has ended it.
     const tested = operands.filter((each) => operands.findLast(({ place }) => place === each.place) === each)
     const written = writtenIn(trace, step, writes).filter(({ path }) => keys.has(keyOfPath(path)))
-    const lines = byLine([...tested, ...written, ...sentIn(own, writes)])
+    const lines = byLine(withVariables([...tested, ...written, ...sentIn(own, writes)], writes))
     const fresh = lines.filter((parts) => parts.filter(({ place, value }) => isNew(place, value)).length > 0)
     // A step that is listed always says why it turns its message down.
     const refuses = ({ text }: Part) => fresh.length > 0 && own.refusal?.text.includes(text)
@@ -104,14 +105,15 @@ const targetsIn = (whole: JsonValue, keys: readonly string[], value: JsonValue):
 function writtenIn(trace: Trace, step: number, writes: readonly Written[]) {
   const node = actsOn(trace.steps[step - 1].action)!
   const [before, after] = [step - 1, step].map((at) => evidenceOf(trace).states[at][node].context)
-  const found = writes.flatMap(({ keys, value, isCertain, text, place }) => {
+  const found = writes.flatMap((write) => {
+    const { keys, value, isCertain, place } = write
     const isChanged = (path: string) => !isDeepStrictEqual(placesOf(before).get(path), value)
     const isExact = isCertain && keys.every(Boolean)
     const paths = targetsIn(after, keys, value).filter((path) => isExact || isChanged(path))
     if (paths.length !== 1) return []
     return {
       path: paths[0],
-      text: `sets \`${paths[0]}\` to ${shownValue(value)}${sourceText(text, paths[0], value)}`,
+      text: `sets \`${paths[0]}\` to ${shownValue(value)}${sourceText(write, paths[0])}`,
       place,
     }
   })
@@ -120,19 +122,40 @@ function writtenIn(trace: Trace, step: number, writes: readonly Written[]) {
 
 /** The deciding fields of the messages that the step sends. */
 function sentIn({ sent }: TraceStep, writes: readonly Written[]): Part[] {
-  const found = writes.flatMap(({ keys: [root, ...keys], value, text, place }) =>
-    (root === '(message)' ? sent : []).flatMap(({ type, event, deciding = [] }) =>
-      targetsIn(event, keys, value)
+  const found = writes.flatMap((write) => {
+    const { keys, value, place } = write
+    return (keys[0] === '(message)' ? sent : []).flatMap(({ type, event, deciding = [] }) =>
+      targetsIn(event, keys.slice(1), value)
         .filter((path) => deciding.some((field) => overlaps(field, path)))
         .map((path) => ({
-          text: `sends \`${type}\` with \`${path}\` ${shownValue(value)}${sourceText(text, path, value)}`,
+          text: `sends \`${type}\` with \`${path}\` ${shownValue(value)}${sourceText(write, path)}`,
           place,
         })),
-    ),
-  )
-  return [...new Map(found.map((each) => [each.text, each])).values()]
+    )
+  })
+  return uniqBy(found, ({ text }) => text)
 }
 
+/** The parts, after the lines that compute the variables which they use. */
+function withVariables(parts: readonly Part[], writes: readonly Written[]): Part[] {
+  const all = [...parts]
+  for (const write of writes.toReversed()) {
+    const { keys, value, isConstant, place } = write
+    if (keys[0] !== '(local)' || isConstant || all.some((part) => part.place === place)) continue
+    const use = new RegExp(`(?<![\\w$.])${escapeRegExp(keys[1])}(?![\\w$])`)
+    if (all.some(({ text }) => quotationsIn(text).some((code) => use.test(code))))
+      all.unshift({ text: `\`${keys[1]}\` is ${shownValue(value)}${sourceText(write, keys[1])}`, place })
+  }
+  return all
+}
+
+/** Without the names of what is set or sent. */
+const quotationsIn = (text: string): string[] =>
+  text
+    .replace(/^sets `.*?`|^sends `.*?` with `.*?`/, '')
+    .split('`')
+    .filter((_, at) => at % 2 === 1)
+
 /** An expression is left out if it only repeats the name or the value. */
-const sourceText = (text: string, path: string, value: JsonValue): string =>
-  text === path || text === itemText(value) ? '' : ` (\`${text}\`)`
+const sourceText = ({ text, isConstant }: Written, path: string): string =>
+  isConstant || text === path ? '' : ` (\`${text}\`)`

@@ -48,8 +48,16 @@ const placesOf = (taken: readonly TransitionId[]): string =>
 
 const examiners = new WeakMap<Model, Examiner>()
 
-/** @returns `undefined` if the step cannot be taken again apart from its run, as when it needs a child of the node */
-export const examine = (model: Model, local: number, event: EventObject, known: Known): Examined | undefined =>
+/**
+ * @param event `undefined` for a restart
+ * @returns `undefined` if the step cannot be taken again apart from its run, as when it needs a child of the node
+ */
+export const examine = (
+  model: Model,
+  local: number,
+  event: EventObject | undefined,
+  known: Known,
+): Examined | undefined =>
   unlessThrown(() =>
     tryBriefly(() =>
       inOneSession(() => getOrMake(examiners, model, () => new Examiner(model)).of(local, event, known)),
@@ -73,20 +81,22 @@ class Examiner {
     this.#scratch = new Model(model.protocol)
   }
 
-  of(local: number, event: EventObject, { taken, next, isChosen }: Known): Examined | undefined {
+  of(local: number, event: EventObject | undefined, { taken, next, isChosen }: Known): Examined | undefined {
     const { localStates, nodes, protocol } = this.model
-    const { node, chart, context } = localStates.all[local]
-    if (chart?.status !== 'active' || nodes[node].kind.isGenerated) return undefined
+    const { node, chart, context, shape, survivors } = localStates.all[local]
+    if ((event && chart?.status !== 'active') || nodes[node].kind.isGenerated) return undefined
     const { stepper } = this.#scratch.nodes[node]
     this.#report(stepper.machine, protocol.nodes[nodes[node].role].machine)
     stepper.time = localStates.timeOf(local)
     // With its counters, the node generates the same ids as in the run.
-    const tree = treeOf(chart) && { ...treeOf(chart), actors: [], children: [] }
+    const tree = chart && treeOf(chart) && { ...treeOf(chart), actors: [], children: [] }
     const take = () => {
       this.#reports = noReports()
       this.#throwing = undefined
-      const own = faithfulCopyOf({ context, event }, (part) => stepper.inPlace!.isConstant(part)) as Given
-      const snapshot = stepper.machine.resolveState({ value: chart.value, context: own.context })
+      const given = { context, event, durable: survivors?.[0].value as object | undefined }
+      const own = faithfulCopyOf(given, (part) => stepper.inPlace!.isConstant(part)) as typeof given
+      if (!own.event) return stepper.start(nodes[node].inputs[shape.input], own.durable)
+      const snapshot = stepper.machine.resolveState({ value: chart!.value, context: own.context })
       return stepper.stepOnce(Object.assign(snapshot, tree && { tree }), own.event)
     }
     let tried = 0

@@ -44,7 +44,10 @@ export interface Written {
   /** Does the text say no more than the value? */
   readonly isConstant: boolean
   readonly value: JsonValue
-  /** The keys that lead to that part. A computed key of an object literal is empty. */
+  /**
+   * The keys that lead to that part. A computed key of an object literal is empty. Those of a message begin with
+   * `(message)`, and that of a variable with `(local)`.
+   */
   readonly keys: readonly string[]
   /** `false` for a member of an object literal, which may go elsewhere. */
   readonly isCertain: boolean

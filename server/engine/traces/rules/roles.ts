@@ -25,6 +25,9 @@ export interface Write {
   readonly isOfWhole?: boolean
 }
 
+/** A variable with such a value is more than a name for something else. */
+const computes = /^(Call|Binary|Logical|Conditional|Array)Expression$/
+
 export class Roles {
   /** The tests, each with the values at which it ends the function early. */
   readonly tests = new Map<AnyNode, readonly boolean[]>()
@@ -76,7 +79,11 @@ export class Roles {
   /** @param isOwn false in a callback, whose objects are more often items of a list than a new context */
   #addWrites(node: AnyNode, isOwn: boolean): void {
     const [target] = /Expression$/.test(node.type) ? targetsOf(node) : []
-    if (node.type === 'ObjectExpression') {
+    if (node.type === 'VariableDeclarator') {
+      const { id, init } = node
+      if (isOwn && id.type === 'Identifier' && init && computes.test(init.type) && !isTest(init) && !targetsOf(init)[0])
+        this.writes.set(init, { keys: ['(local)', id.name] })
+    } else if (node.type === 'ObjectExpression') {
       const outer = this.writes.get(node)
       const isMessage = outer?.isMessage || (!outer?.keys[0] && node.properties.some((each) => nameOf(each) === 'type'))
       if (!isOwn && !outer && !isMessage) return

@@ -1,5 +1,6 @@
 /** Why each step of a run goes as it does: the condition that lets its event through, or by which it has no effect. */
 import { isDeepStrictEqual } from 'node:util'
+import type { EventObject } from 'xstate'
 import type { Trace, TraceRefusal, TraceStep } from '../../../common/report/trace/trace.js'
 import { toJson } from '../../../common/util/json.js'
 import { localEventOf } from '../../semantics/index.js'
@@ -23,8 +24,11 @@ export function examinedSteps(
   { model, states, coded }: Replayed,
   asked: readonly number[] = [],
 ): ExaminedSteps {
-  const events = [...steps.keys()].flatMap((index) => {
-    const local = steps[index].inCone !== false && localEventOf(model, coded[index], states[index].locals)
+  const events = [...steps.keys()].flatMap<{ node: number; event: EventObject | undefined; index: number }>((index) => {
+    const { action, inCone } = steps[index]
+    if (inCone === false) return []
+    if (action.type === 'restart') return { node: coded[index].a, event: undefined, index }
+    const local = localEventOf(model, coded[index], states[index].locals)
     return local ? { ...local, index } : []
   })
   const examined = new Map<number, Examined>()

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { messagesOf } from '../../../../server/common/report/trace/actions.js'
 import { nodesAfter } from '../../../../server/common/report/trace/presentState.js'
 import { isAlwaysShown, isShown } from '../../../../server/common/report/trace/shownSteps.js'
-import type { Trace, TraceTiming } from '../../../../server/common/report/trace/trace.js'
+import type { Trace, TraceStep, TraceTiming } from '../../../../server/common/report/trace/trace.js'
 import { deviationsOf } from '../../../../server/common/wording/trace/deviations.js'
 import { inTask } from '../../../../server/engine/confinement/index.js'
 import { Walk } from '../../../../server/tools/explorer/walk.js'
@@ -19,7 +19,14 @@ export async function assertBlame(trace: Trace, spec: ProtocolSpec): Promise<voi
     deviationsOf(trace).map(({ step }) => step),
     blame.steps,
   )
-  for (const step of [...blame.steps, ...steps.flatMap((each, index) => (isAlwaysShown(each) ? index + 1 : []))])
+  const lostIn = ({ action }: TraceStep) => {
+    const { type, from, to } = (action.type === 'lose' && messagesOf(trace).get(action.message)) || {}
+    return type && `${type} ${from} ${to}`
+  }
+  const repeatsLoss = (step: TraceStep, index: number) =>
+    lostIn(step) && steps.map(lostIn).indexOf(lostIn(step)) < index
+  const isDue = (step: TraceStep, index: number) => step.judged || (isAlwaysShown(step) && !repeatsLoss(step, index))
+  for (const step of [...blame.steps, ...steps.flatMap((each, index) => (isDue(each, index) ? index + 1 : []))])
     assert.ok(isShown(trace, step), `step ${step} of "${property}" is folded`)
   for (const step of blame.steps) assert.ok(!('byCrash' in steps[step - 1].action), `step ${step} follows from a crash`)
   for (const timing of blame.timings ?? []) assertTiming(trace, timing, spec)

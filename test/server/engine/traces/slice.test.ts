@@ -183,6 +183,32 @@ test('the line that computes a deciding payload is listed, but not one that deci
   assert.equal(textAt(trace, 1), 'sends `save` with `item` 3 (`context.read`)')
 })
 
+test('the lines that compute a deciding variable are listed, but not those of another one', async () => {
+  const count = enqueueActions((({ context, enqueue }: Given) => {
+    const half = context.size / 2
+    const spare = context.size + 1
+    const quorum = Math.floor(half)
+    enqueue.assign({ spare })
+    if (context.votes >= quorum) enqueue.assign({ hasWon: true })
+  }) as never)
+  const trace = await checked({
+    nodes: { server: machineOf({ context: { size: 3, votes: 1, hasWon: false }, after: { 10: { actions: count } } }) },
+    properties: ({ always }: Loose) => ({ right: always(({ server }: Loose) => !server[0].context.hasWon) }),
+  })
+  assert.match(textAt(trace, 1), /^`half` is 1.5 \(`context.size \/ 2`\),`quorum` is 1 .*sets `hasWon` to true$/)
+  assert.doesNotMatch(allText(trace), /spare/)
+})
+
+test('the code that a restart runs is listed', async () => {
+  const entry = assign({ boots: ({ context }: Loose) => context.boots + 1 })
+  const trace = await checked({
+    nodes: { server: { ...machineOf({ context: { boots: 0 }, entry }), durable: ['boots'] } },
+    faults: { crash: { max: 1 } },
+    properties: ({ always }: Loose) => ({ right: always(({ server }: Loose) => server[0].context.boots < 2) }),
+  })
+  assert.equal(textAt(trace, 2), 'sets `boots` to 2 (`context.boots + 1`)')
+})
+
 test('a simulated run lists the crash, and both commits of one task', async () => {
   const trace = await simulated(
     {
