@@ -6,6 +6,7 @@ import type { CheckReport } from '../../../common/report/report.js'
 import { isShown } from '../../../common/report/trace/shownSteps.js'
 import type { Trace, TraceRule, TraceStep } from '../../../common/report/trace/trace.js'
 import { unlessThrown } from '../../../common/util/errors.js'
+import { unordered } from '../../../common/wording/trace/parting.js'
 import { isFunction } from '../../code/functions.js'
 import { briefTimeoutMs, pure, withTimeout } from '../../confinement/index.js'
 import { placeOfFunction } from '../../traces/index.js'
@@ -70,16 +71,19 @@ async function differingRuleNote(
   }
 }
 
-/** Takes the run with the machines of both protocols, until a step has two results. */
-async function firstDifference(trace: Trace, own: Protocol, right: Protocol) {
+/** Takes the run with the machines of the right protocol, until a step has another result. */
+async function firstDifference(trace: Trace, own: Protocol, { nodes }: Protocol) {
   const { followInEdited } = await import('../../following/index.js')
-  const [one, other] = [own, right].map(({ nodes }) =>
-    unlessThrown(() => withTimeout(3 * briefTimeoutMs, () => pure(() => followInEdited({ ...own, nodes }, trace)))),
-  )
-  if (!one || !other || !isDeepStrictEqual(one.after.initial, other.after.initial)) return undefined
-  const resultOf = ({ nodes, sent, observed }: TraceStep) => [nodes, sent, observed]
-  const index = one.after.steps
-    .slice(0, Math.min(one.same, other.same))
-    .findIndex((step, at) => !isDeepStrictEqual(resultOf(step), resultOf(other.after.steps[at])))
-  return index < 0 ? undefined : { step: index + 1, steps: [one.after.steps[index], other.after.steps[index]] }
+  const follow = () => pure(() => followInEdited({ ...own, nodes }, trace))
+  const { after, same } = unlessThrown(() => withTimeout(3 * briefTimeoutMs, follow)) ?? {}
+  if (!after || !areAlike(trace.initial, after.initial)) return undefined
+  const index = after.steps.slice(0, same).findIndex((step, at) => !areAlike(step, trace.steps[at]))
+  return index < 0 ? undefined : { step: index + 1, steps: [trace.steps[index], after.steps[index]] }
 }
+
+type Result = Pick<TraceStep, 'nodes' | 'sent'> & Partial<Pick<TraceStep, 'observed'>>
+
+const effectOf = ({ nodes, sent, observed }: Result): unknown =>
+  unordered([nodes, sent.map(({ to, event }) => [to, event]), observed])
+
+const areAlike = (one: Result, other: Result): boolean => isDeepStrictEqual(effectOf(one), effectOf(other))
