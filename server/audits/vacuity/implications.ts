@@ -27,25 +27,22 @@ export interface NamedCondition {
   readonly condition: Condition
 }
 
-/** The conditions in `!p || q`, `list.every(q)`, `p ? q : true` and `if (p) return q`. Empty outside a notebook. */
+/** The conditions in `!p || q`, `a !== b || q`, `list.every(q)`, `p ? q : true` and `if (p) return q`. Empty outside a notebook. */
 export function implications(predicate: Condition): NamedCondition[] {
   const rows: SubExpression[] = []
   const own = inlined([predicate], -1, rows)
   if (!own) return []
-  const asked = new Set(
-    rows.flatMap(({ kind }, row) => {
-      const parts = [...rows.keys()].filter((each) => rows[each].parent === row)
-      if (kind !== 'or' || rows[parts[0]]?.kind !== 'not') return []
-      return [...rows.keys()].filter((each) => rows[each].parent === parts[0])
-    }),
-  )
   const when = (at: number, text: string, isMet: IsMet): NamedCondition => ({
     text,
     condition: sometimes(own, isMet),
     conjunct: conjunctAt(rows, at),
   })
   return [
-    ...[...asked].map((wanted) => when(wanted, rows[wanted].text, (row, value) => row === wanted && Boolean(value))),
+    ...choicesIn(rows).map(({ test, demands }) => {
+      const { text, isInequality = false } = rows[test]
+      const isMet: IsMet = (row, value) => (row === test ? Boolean(value) !== isInequality : demands.includes(row))
+      return when(test, isInequality ? asEquality(text) : text, isMet)
+    }),
     ...rows.flatMap(({ kind, text, owner }, call) =>
       kind === 'every' && owner < 0 && rows.some((each) => each.owner === call)
         ? when(call, `${text.split(/\s*\.every\(/)[0]} has an item`, (row) => rows[row].owner === call)
@@ -54,9 +51,10 @@ export function implications(predicate: Condition): NamedCondition[] {
     ...countedIn(rows).map((list) =>
       when(list, `${rows[list].text} has an item`, (row, value) => row === list && Object(value).length > 0),
     ),
-    ...demandsIn(rows).map(({ text, demands }) => when(demands[0], text, (row) => demands.includes(row))),
   ]
 }
+
+const asEquality = (text: string): string => (text.split('!=').length === 2 ? text.replace('!=', '==') : `!(${text})`)
 
 /** Source text of the result of a function, if it has only one. */
 export function resultTextOf(condition: Condition): string | undefined {
@@ -101,15 +99,19 @@ function inlined(path: readonly AnyFunction[], call: number, rows: SubExpression
 type Branch = number | boolean
 
 /**
- * The choices between `true` and a demand, whether `?:` or `if` makes them: those of the function, of a callback of
- * `every`, and of an operand of `&&`. A choice that may give `false` tests something without that demand.
+ * The choices between `true` and a demand, whether `||`, `?:` or `if` makes them: those of the function, of a callback of
+ * `every`, of an operand of `&&` and of a constant. A choice that may give `false` tests something without that demand.
+ *
+ * The premise is only the first test, without its negations. A later one may be what the protocol prevents, as in
+ * `!isTake || !stays(from) || !stays(to)`.
  */
-function demandsIn(rows: readonly SubExpression[]): { text: string; demands: number[] }[] {
+function choicesIn(rows: readonly SubExpression[]): { test: number; demands: number[] }[] {
   const all = [...rows.keys()]
-  const partsOf = (row: number, slot: string) =>
+  const partsOf = (row: number, slot?: string) =>
     all.filter((each) => rows[each].parent === row && rows[each].slot === slot)
   const branchesOf = (row: number): Branch[] => {
-    const { text, isTrue } = rows[row]
+    const { kind, text, isTrue } = rows[row]
+    if (kind === 'or') return [true, ...partsOf(row).slice(1).flatMap(branchesOf)]
     if (!isTrue) return [text === 'true' || (text !== 'false' && row)]
     const parts = partsOf(row, 'branch')
     const inner = parts.flatMap(branchesOf)
@@ -117,24 +119,23 @@ function demandsIn(rows: readonly SubExpression[]): { text: string; demands: num
     if (parts.length === 0 || !isTrue.includes(true)) return [false]
     return isTrue[0] ? [true, ...inner] : [...inner, true]
   }
-  const conditionsOf = (row: number): number[] => [
-    ...partsOf(row, 'condition'),
-    ...partsOf(row, 'branch').flatMap(conditionsOf),
-  ]
+  const firstTestOf = (row: number | undefined): number | undefined => {
+    const kind = rows[row!]?.kind
+    if (kind === 'if') return firstTestOf(partsOf(row!, 'condition')[0])
+    return kind === 'or' || kind === 'not' ? firstTestOf(partsOf(row!)[0]) : row
+  }
   // In the callback of another method, `true` need not mean that all is well.
   const results = all.filter((row) => rows[row].result && (rows[rows[row].owner]?.kind ?? 'every') === 'every')
-  const operands = all.filter((row) => rows[row].kind === 'if' && rows[rows[row].parent]?.kind === 'and')
+  const isOperand = (row: number) =>
+    rows[rows[row].parent]?.kind === 'and' || rows.some((each) => each.declared === row)
+  const operands = all.filter((row) => /^(if|or)$/.test(rows[row].kind) && isOperand(row))
   const choices = [...Map.groupBy(results, (row) => rows[row].owner).values(), ...operands.map((row) => [row])]
   return choices.flatMap((roots) => {
     const branches = roots.flatMap(branchesOf)
     const demands = branches.filter((each) => typeof each === 'number')
     if (demands.length === 0 || !branches.includes(true) || branches.includes(false)) return []
-    const { owner, result } = rows[roots[0]]
-    const ofStatements = result ? partsOf(owner, 'condition') : []
-    const conditions = [...ofStatements, ...roots.flatMap(conditionsOf)].map((row) => rows[row].text)
-    const isChain = demands.length === 1 && branches.length === conditions.length + 1
-    if (isChain && branches.at(-1) !== true) return { text: `!(${conditions.join(' || ')})`, demands }
-    return { text: isChain && conditions.length === 1 ? conditions[0] : 'the condition for its demand', demands }
+    const test = firstTestOf(roots.length > 1 ? partsOf(rows[roots[0]].owner, 'condition')[0] : roots[0])
+    return test === undefined ? [] : { test, demands }
   })
 }
 

@@ -4,6 +4,11 @@ import { testCases } from './cases.js'
 
 testCases({
   'failure-is-no-premise': { code: 1, output: /violated/, twin: [["'unordered'", "'fifo'"]] },
+  'spelt-alternatives': {
+    code: 0,
+    output: /All 5 properties hold/,
+    variants: { 'one more input': { edits: [['max: 2', 'max: 3']], code: 1, output: /violated/ } },
+  },
   'spelt-premises': {
     code: 3,
     output: /vacuous/,

@@ -40,6 +40,8 @@ export interface SubExpression extends Place, Quotation {
   readonly declared?: number | undefined
   /** For an `if`: whether each branch is the literal `true`. A literal has no row. */
   readonly isTrue?: readonly boolean[]
+  /** Is it a comparison with `!==` or `!=`? */
+  readonly isInequality?: boolean
   /** For a call: the name of its callback, unless that is written in place. */
   readonly callback?: string
 }
@@ -103,7 +105,7 @@ export function subExpressionsOf(code: AnyFunction, root: FunctionSyntax): SubEx
       addExpression(node.test, { ...inner, slot: 'condition' })
       for (const branch of branches) addExpression(branch, { ...inner, slot: 'branch' })
     } else if (kind) {
-      const inner = add(node, kind, place)
+      const inner = add(node, kind, place, { isInequality: /^!=/.test(Object(node).operator) })
       if (inner) for (const operand of childrenOf(node)) addExpression(operand, inner)
     } else if (hasOwnValue(node) || (place.result && typeof Object(node).value === 'boolean')) {
       const inner = add(node, 'value', place, { declared: declaredOf(node) })
