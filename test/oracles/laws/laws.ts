@@ -12,6 +12,7 @@ import { deviationScope } from './deviationScope.js'
 import { doubts } from './doubts.js'
 import { drawnStarts } from './drawnStarts.js'
 import { eachStrategy } from './eachStrategy.js'
+import { explanations } from './explanations.js'
 import { fairness } from './fairness.js'
 import { goodWeather } from './faultFreeSchedule.js'
 import { fixes } from './fixes.js'
@@ -67,6 +68,7 @@ export const laws = {
   lostMessages: { law: lostMessages, perSeed: 15 },
   prematureTimeouts: { law: prematureTimeouts, perSeed: 20 },
   eachStrategy: { law: eachStrategy, perSeed: 6 },
+  explanations: { law: explanations, perSeed: 8 },
 } satisfies Record<string, { law: Law; perSeed: number }>
 
 export type LawName = keyof typeof laws
@@ -141,7 +143,7 @@ export async function tryLaw(name: LawName, seed: number, minimums?: Minimums): 
   const property = fc.property(trials, async (trial) => {
     if (broken && Date.now() - broken.since > shrinkingMs) return
     try {
-      const what = await outcomeOf(() => law.verify(trial))
+      const what = await outcomeOf(() => law.verify(trial, (part) => counts.add(part)))
       if (broken) return
       protocols++
       outcomes[what] = (outcomes[what] ?? 0) + 1

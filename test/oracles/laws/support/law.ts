@@ -20,10 +20,11 @@ export interface Trial {
 export interface Law {
   readonly protocols: fc.Arbitrary<ProtocolSpec>
   /**
+   * @param count adds to the tally, if a trial compares many things
    * @returns what was compared, for the tally; `undefined` if the trial showed nothing, because of a refusal or a limit
    * @throws AssertionError if the law is broken
    */
-  verify(trial: Trial): Promise<string | undefined>
+  verify(trial: Trial, count?: (what: string) => void): Promise<string | undefined>
 }
 
 /** Larger spaces find no more faults in the same time. */

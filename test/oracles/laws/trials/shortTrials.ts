@@ -45,6 +45,7 @@ const samples: Record<LawName, readonly [seed: number, compared: number]> = {
   tableRows: [0, 2],
   lostMessages: [0, 2],
   prematureTimeouts: [0, 4],
+  explanations: [0, 1],
 }
 
 /** For the slow tests: the number of protocols to compare, by seed. */
@@ -75,6 +76,7 @@ const shortTrials: Record<LawName, readonly [File, Record<number, number>]> = {
   tableRows: ['searches', { 0: 10, [seedOfHandlers]: 3 }],
   lostMessages: ['laws', { 0: 12, [seedOfHandlers]: 3 }],
   prematureTimeouts: ['laws', { 0: 20, [seedOfConnections]: 5, [seedOfHandlers]: 3 }],
+  explanations: ['runs', { 0: 6, [seedOfWrites]: 2, [seedOfHandlers]: 2 }],
 }
 
 export function testSamples(): void {
