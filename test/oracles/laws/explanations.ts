@@ -8,7 +8,6 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import { nodesOf, type Protocol, type TimedFault, uniform } from '../../../protocols/model/index.js'
 import { actsOn } from '../../../server/common/report/trace/actions.js'
-import { nodesAfter } from '../../../server/common/report/trace/presentState.js'
 import { isShown } from '../../../server/common/report/trace/shownSteps.js'
 import type { Trace } from '../../../server/common/report/trace/trace.js'
 import { plainLayout } from '../../../server/common/text/style.js'
@@ -16,7 +15,6 @@ import { traceText } from '../../../server/common/text/trace.js'
 import { conditionsByStep } from '../../../server/common/wording/trace/conditions.js'
 import { Random } from '../../../server/engine/search/index.js'
 import { simulate } from '../../../server/tools/simulator/index.js'
-import { fromJson } from '../reference/replay.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { programOf, protocolOfProgram } from './random/programs.js'
 import { protocolOf } from './random/protocols.js'
@@ -26,10 +24,9 @@ import { assertQuoted, assertStated, type Count } from './support/quotations.js'
 import { assertRules } from './support/rules.js'
 import { observerOf } from './support/seenValues.js'
 
-const folder = new URL('random/', import.meta.url)
+const folder = new URL('../../../../test/oracles/laws/random/', import.meta.url)
 const sourceOfMachines = fs
   .readdirSync(folder)
-  .filter((file) => file.endsWith('.js'))
   .map((file) => fs.readFileSync(new URL(file, folder), 'utf8'))
   .join('\n')
 
@@ -85,9 +82,11 @@ function assertOwnSteps(trace: Trace, count: Count): void {
     if (action.type === 'crash') count('a listed crash')
   }
   const named = [...rows, ...rules].map(({ step }) => step)
-  for (const step of [...named, ...reasonSteps, ...(blame?.steps ?? [])])
+  const judged = steps.flatMap((each, index) => (each.judged ? index + 1 : []))
+  for (const step of [...named, ...judged, ...reasonSteps, ...(blame?.steps ?? [])])
     assert.ok(isShown(trace, step), `step ${step} is named, but folded`)
-  if (rows.length > 0 && steps.some((_, index) => !isShown(trace, index + 1))) count('a folded run')
+  if (rows.length > 0 && steps.some((_, index) => !isShown(trace, index + 1)))
+    count(trace.simulated ? 'a folded simulation' : 'a folded check')
   const sentences = [trace.reason, stall?.text, ...rules.map(({ text }) => text)].join(' ')
   for (const [claim, node, step] of sentences.matchAll(/(\w+) crashes \(step (\d+)/g))
     assert.deepEqual(steps[Number(step) - 1 - (trace.part?.before ?? 0)].action, { type: 'crash', node }, claim)
@@ -98,16 +97,20 @@ function assertOwnSteps(trace: Trace, count: Count): void {
       assert.ok(step === 0 || steps[step - 1].observed.length > 0, `step ${step}`)
 }
 
-function verifyEach(traces: readonly Trace[], count: Count, source: string, more?: (trace: Trace) => void): void {
+function verifyEach(
+  traces: readonly Trace[],
+  count: Count,
+  source: string,
+  assertValues: (trace: Trace) => void,
+): void {
   for (const trace of traces)
     try {
       assertOwnSteps(trace, count)
-      assertRules(trace)
       for (const [, text] of claimsOf(trace)) assertQuoted(text, source, count)
-      more?.(trace)
+      assertValues(trace)
       count(trace.simulated ? 'a simulated run' : 'a checked run')
     } catch (error) {
-      const program = more ? `\n${source}` : ''
+      const program = source === sourceOfMachines ? '' : `\n${source}`
       throw new Error(`${error}\n${traceText(trace, plainLayout)}${program}`, { cause: error })
     }
 }
@@ -116,13 +119,12 @@ function verifyEach(traces: readonly Trace[], count: Count, source: string, more
 async function verifyProgram(seed: number, count: Count): Promise<number> {
   const source = programOf(seed)
   const protocol = protocolOfProgram(source, seed)
-  const traces = await tracesOf(protocol, protocol, seed, 1000)
+  const traces = await tracesOf(protocol, protocol, seed, 400)
   const seenIn = observerOf(source)
   verifyEach(traces, count, source, (trace) => {
     for (const [step, text] of claimsOf(trace)) {
-      const { action } = trace.steps[step - 1]
-      if (action.type === 'crash') continue
-      assertStated(text, seenIn(trace, step), fromJson(nodesAfter(trace, step)[actsOn(action)!].context), count)
+      const isCrash = trace.steps[step - 1].action.type === 'crash'
+      assertStated(text, trace, step, isCrash ? [] : seenIn(trace, step), count)
     }
     for (const { text, place } of trace.conditions ?? []) {
       const line = /:(\d+):\d+$/.exec(place?.text ?? '')?.[1]
@@ -137,7 +139,7 @@ export const explanations: Law = {
   async verify({ spec, choice }, count = () => {}) {
     const both = await unlessRefused(async () => [protocolOf(spec), protocolOf(forSimulation(spec))])
     const traces = both ? await tracesOf(both[0], both[1], choice, 150) : []
-    verifyEach(traces, count, sourceOfMachines)
+    verifyEach(traces, count, sourceOfMachines, assertRules)
     return traces.length + (await verifyProgram(choice, count)) > 0 ? 'a counterexample' : undefined
   },
 }

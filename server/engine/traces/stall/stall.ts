@@ -2,7 +2,7 @@
 
 import { messagesOf } from '../../../common/report/trace/actions.js'
 import type { Trace, TraceStall } from '../../../common/report/trace/trace.js'
-import { listed, moment, plural } from '../../../common/util/amounts.js'
+import { inMs, listed, plural } from '../../../common/util/amounts.js'
 import { numbersText } from '../../../common/wording/trace/mergedTicks.js'
 import { stateText } from '../../../common/wording/values.js'
 import { code, isLong, shortValue } from '../reason/words.js'
@@ -144,7 +144,7 @@ function onsetText(trace: Trace, progress: Progress | undefined, faults: readonl
 
 function stepText({ steps }: Trace, step: number): string {
   const { time } = steps[step - 1]
-  return time === undefined ? `step ${step}` : `step ${step}, at ${moment(time)}`
+  return time === undefined ? `step ${step}` : `step ${step}, at ${inMs(time)}`
 }
 
 const keyOf = (path: string): string => code(path.replace(/^actor /, '').replace('context.', ''))

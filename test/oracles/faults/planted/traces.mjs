@@ -3,6 +3,7 @@ const trap = 'test/server/engine/traces/needless.test.ts'
 const test = 'on random protocols, a check folds only what the run can do without'
 const diagramTest =
   'on random protocols, a diagram has the messages that the headline names, and stresses just the causes'
+const law = { trap: 'test/oracles/laws/trials/sample.test.ts', test: 'the law explanations holds' }
 
 /** @type {Record<string, import('../faults.mjs').Fault>} */
 export const traces = {
@@ -82,5 +83,36 @@ export const traces = {
     by: '',
     trap,
     test: 'a short stall is shown whole, and a long one keeps the message that its reason blames',
+  },
+  rowsShiftAfterCut: {
+    file: 'server/common/wording/trace/conditions.ts',
+    replace: 'conditions[0]?.node || ',
+    by: '',
+    ...law,
+  },
+  quotationIsRewritten: {
+    file: 'server/engine/traces/rules/statements.ts',
+    replace: 'const text = run.quote(node)',
+    by: "const text = run.quote(node)?.replace(/\\((\\w+), \\w+\\) =>/, '($1) =>')",
+    ...law,
+  },
+  falseComparisonIsStated: {
+    file: 'server/engine/traces/rules/statements.ts',
+    replace: 'isTrue ? node.operator : opposites[node.operator]',
+    by: 'node.operator',
+    ...law,
+  },
+  listedStepIsFolded: {
+    file: 'server/engine/traces/slice/abridged.ts',
+    replace: '...conditions.map(({ step }) => step),',
+    by: '',
+    ...law,
+  },
+  skewIsNoFault: {
+    file: 'server/engine/traces/blame/blame.ts',
+    replace: 'violatingGoodRun(run.experiments, exact)',
+    by: 'violatingGoodRun(run.experiments, run.experiments.moments[0])',
+    trap: 'test/server/engine/traces/time.test.ts',
+    test: 'a run that needs skew says whose clock is wrong',
   },
 }

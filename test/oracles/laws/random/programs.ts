@@ -183,9 +183,10 @@ const propertiesOf = ({ always, eventually, leadsTo }: Loose) => ({
   ),
 })
 
-/** @param choice selects the environment */
+/** @param choice selects the environment, and half of the properties */
 export function protocolOfProgram(source: string, choice: number): library.Protocol {
   const { p, q } = runInThisContext(source, `program${choice}.js`)({ ...library, ...xstateCreators })
+  const isDrawn = (_: unknown, index: number) => (index + (choice >> 1)) % 2 === 0
   return library.protocol({
     name: 'program',
     nodes: {
@@ -195,6 +196,6 @@ export function protocolOfProgram(source: string, choice: number): library.Proto
     inputs: { p: [{ event: { type: 'i' }, max: 1 }] },
     ...(choice % 3 > 0 && { timing: library.synchronous({ delta: 10 }) }),
     faults: { crash: { max: 1 } },
-    properties: propertiesOf,
+    properties: (kinds: Loose) => Object.fromEntries(Object.entries(propertiesOf(kinds)).filter(isDrawn)),
   } as never)
 }

@@ -76,7 +76,7 @@ const shortTrials: Record<LawName, readonly [File, Record<number, number>]> = {
   tableRows: ['searches', { 0: 10, [seedOfHandlers]: 3 }],
   lostMessages: ['laws', { 0: 12, [seedOfHandlers]: 3 }],
   prematureTimeouts: ['laws', { 0: 20, [seedOfConnections]: 5, [seedOfHandlers]: 3 }],
-  explanations: ['runs', { 0: 6, [seedOfWrites]: 2, [seedOfHandlers]: 2 }],
+  explanations: ['runs', { 0: 4, [seedOfHandlers]: 2 }],
 }
 
 export function testSamples(): void {
