@@ -78,7 +78,9 @@ export function runLines(trace: Trace, layout: Layout, isWhole = false): string[
     ...(isDrawn ? [[...lanes, ...conditions]] : [lanes ?? [], listLines(trace, all, layout, isWhole), conditions]),
     pictureLines(pictureAfter(trace, trace.steps.length), 'Picture of the last state', layout),
   ]
-  return [...blocks.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])), ...operationLines(trace, layout)]
+  const lines = [...blocks.flatMap((own) => (own.length > 0 ? ['', ...own] : [])), ...operationLines(trace, layout)]
+  // In a brief report, the causes continue the reason.
+  return layout.verbose === false && causes.length > 0 ? lines.slice(1) : lines
 }
 
 function listLines(trace: Trace, all: readonly TraceRow[], layout: Layout, isWhole: boolean): string[] {

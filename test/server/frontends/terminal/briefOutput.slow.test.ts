@@ -70,7 +70,7 @@ test('a bug of three steps takes at most 20 lines, and --verbose has the rest', 
   assert.ok(brief.split('\n').length <= 20, brief)
   assert.match(
     brief,
-    /^✗ “charged at most once” is violated .*\n {2}bank1's `charges` is 2\.\n\n {2}What goes wrong: shop1 times out .*\n\n +shop1 +bank1\n(?:.+\n)+ {2}3 {2}bank1, on charge: sets `charges` to 2/m,
+    /^✗ “charged at most once” is violated .*\n {2}bank1's `charges` is 2\.\n {2}What goes wrong: shop1 times out .*\n\n +shop1 +bank1\n(?:.+\n)+ {2}3 {2}bank1, on charge: sets `charges` to 2/m,
   )
   const whole = await printed(payment, ['--verbose'])
   for (const more of [/Witness for/, /^ *Why$/m, /no partitions|no losses/, /bank1 receives charge/]) {
