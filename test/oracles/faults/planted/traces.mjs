@@ -104,8 +104,8 @@ export const traces = {
   },
   listedStepIsFolded: {
     file: 'server/engine/traces/slice/abridged.ts',
-    replace: '[...shown].filter(Boolean)',
-    by: '[...shown].filter((step) => step > 0 && step !== conditions[0]?.step)',
+    replace: '...conditions.map(({ step }) => step),',
+    by: '',
     ...law,
   },
   skewIsNoFault: {

@@ -45,7 +45,7 @@ const samples: Record<LawName, readonly [seed: number, compared: number]> = {
   tableRows: [0, 2],
   lostMessages: [0, 2],
   prematureTimeouts: [0, 4],
-  explanations: [0, 1],
+  explanations: [0, 2],
 }
 
 /** For the slow tests: the number of protocols to compare, by seed. */
