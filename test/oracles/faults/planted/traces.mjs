@@ -77,12 +77,12 @@ export const traces = {
     trap,
     test: 'on random protocols, a simulation folds nothing, and its shorter run obeys the conditions of inputs',
   },
-  stallHidesBlamedMessage: {
+  foldsListedStep: {
     file: 'server/engine/traces/slice/abridged.ts',
-    replace: '...endsOfNamedMessages(trace),',
+    replace: '...conditions.map(({ step }) => step),',
     by: '',
-    trap,
-    test: 'a short stall is shown whole, and a long one keeps the message that its reason blames',
+    trap: 'test/server/engine/traces/slice.test.ts',
+    test: 'the expiry of a lease and its last renewal are listed and drawn, and a bystander is neither',
   },
   rowsShiftAfterCut: {
     file: 'server/common/wording/trace/conditions.ts',
