@@ -129,9 +129,9 @@ scaledTest('rounds that repeat are folded with their number and duration, and th
     const { first, last, folded } = rows.find(({ folded }) => folded?.includes('rounds'))!
     const count = (type: string) =>
       trace.steps.slice(first - 1, last).filter(({ action }) => action.type === type).length
-    const [, rounds, amount, unit] = /^(\d+) rounds of ping, ([\d.]+) (m?s)$/.exec(folded!)!
+    const [, rounds, ms] = /^(\d+) rounds of ping, ([\d,]+) ms$/.exec(folded!)!
     assert.equal(Number(rounds), count('timer'))
-    assert.equal(Math.round(Number(amount) * (unit === 's' ? 1000 : 1)), 10 * count('tick'))
+    assert.equal(Number(ms.replaceAll(',', '')), 10 * count('tick'))
   })
   await fc.assert(property, { numRuns: effort(4, 60), seed: seedOr(20270103) })
 })
