@@ -2,7 +2,6 @@
  * Law 2 for each strategy: alone, and ahead of the full search, it proposes nothing that the plain search refutes. A
  * report would hide most false proposals, because in a small model the full search ends first, and has the last word.
  */
-import { minBy } from 'es-toolkit'
 import * as fc from 'fast-check'
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../../server/common/report/report.js'
@@ -61,11 +60,9 @@ const asynchronousSpec = protocolSpec
   .filter(({ timing, capacity, network }) => timing.kind === 'asynchronous' && !capacity && !network.connections)
   .map((spec): ProtocolSpec => ({ ...spec, growing: undefined, network: { ...spec.network, order: 'unordered' } }))
 
-const timesCounted = new Map<string, number>()
-
 export const eachStrategy: Law = {
   protocols: fc.oneof(protocolSpec, asynchronousSpec, asynchronousSpec, electionSpec, drivenSpec),
-  async verify({ spec }) {
+  async verify({ spec }, count) {
     // Random invariants mostly fail at once, and then no strategy has anything to do.
     const protocol = protocolOf({ ...spec, properties: [...spec.properties, aimedAt('always', [])] })
     const plain = await checked(protocol, { reductions: 'none', states: 4 * limits.states })
@@ -88,9 +85,7 @@ export const eachStrategy: Law = {
     } finally {
       warmUpLimits.maxIdleWalks = maxIdleWalks
     }
-    // A trial counts for one of its strategies, the one that has been counted least, since some seldom apply.
-    const counted = minBy(taking, (name) => timesCounted.get(name) ?? 0)
-    if (counted) timesCounted.set(counted, (timesCounted.get(counted) ?? 0) + 1)
-    return counted
+    for (const name of taking) count?.(name)
+    return taking.length > 0 ? 'a strategy' : undefined
   },
 }
