@@ -30,12 +30,14 @@ import { reductions } from './planted/reductions.mjs'
 import { retries } from './planted/retries.mjs'
 import { semantics } from './planted/semantics.mjs'
 import { simulations } from './planted/simulations.mjs'
+import { stepsInPlace } from './planted/stepsInPlace.mjs'
 import { traces } from './planted/traces.mjs'
 
 const areas = {
   chance,
   compiledSteps,
   ownedContexts,
+  stepsInPlace,
   fixes,
   forEach,
   gate,

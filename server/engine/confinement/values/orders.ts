@@ -91,6 +91,15 @@ export function ignoringOrders<T>(work: () => T): T {
   return withCleanup(work, () => Object.assign(running, { orderChoices, orderReads, isInAnyOrder }))
 }
 
+/** Inside {@link inAnyOrder}, runs a function in one order only. @returns `undefined` if it has seen that order */
+export function unlessOrderIsRead<T>(run: () => T): T | undefined {
+  const before = running.orderReads
+  const value = run()
+  if (running.orderReads === before) return value
+  running.orderReads = before
+  return undefined
+}
+
 /** Number of frames through which a list is followed when it is returned. */
 const maxFrames = 3
 

@@ -32,6 +32,7 @@ import {
 } from './canonical.js'
 import type { ForgottenOrders } from './forgottenOrders.js'
 import type { LastingObjects, NewObjects } from './identity/aliases.js'
+import type { Changes } from './inPlace/changes.js'
 import { compared, refuseWrite, trapped } from './inPlace/traps.js'
 import { fieldsOf, isAlwaysValue, withFields } from './instances/classes.js'
 import { isActor, isConstant, meet, renewName } from './instances/opaque.js'
@@ -69,6 +70,8 @@ export class CanonicalValues {
   /** While set, `lasting` and `newObjects` are notified of every object in a value that is not yet interned. */
   lasting: LastingObjects | undefined
   newObjects: NewObjects | undefined
+  /** While set, a copy that a step has not changed is known by its original. */
+  changes: Changes | undefined
   /** Detects mutation of this table's opaque constants. */
   readonly hidden = new WatchedConstants()
   /** False once any value has held an instance or an opaque constant. */
@@ -162,7 +165,7 @@ export class CanonicalValues {
         return new Primitive(value)
       case 'object':
         if (value === null) return isNull
-        return this.#known.get(value) ?? this.#composite(value)
+        return this.#known.get(this.changes?.originalOf(value) ?? value) ?? this.#composite(value)
       default:
         return this.#constant(value as symbol, `is a new ${typeof value}`)
     }

@@ -101,9 +101,10 @@ export function withAliasing(inPlace: InPlace, { snapshot, timers }: OwnData): A
   const sharing = sharingTimers(timers)
   const isEvent = (object: object) =>
     sharing.some(({ event }) => event === object || (isRelay(event) && event.event === object))
-  const aliasing = inPlace.aliasingOf(dataOf(snapshot, sharing), (object, top) => {
+  const aliasing = inPlace.aliasingOf(dataOf(snapshot, sharing), (object, top, isCopy) => {
     if (isStoredRef(object)) return 'separate'
-    if (object === snapshot.context || !inPlace.isConstant(object)) return undefined
+    if (object === snapshot.context || !(isCopy ? Object.isFrozen(object) : inPlace.isConstant(object)))
+      return undefined
     // A state holds the canonical form of a constant, which only the record distinguishes from a declared event.
     if (inPlace.kept.has(object)) return 'fixed'
     // Each timer has its own copy of an event that the machine declares.

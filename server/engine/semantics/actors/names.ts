@@ -66,6 +66,11 @@ export class Names {
     return this.#floors
   }
 
+  /** Has the role generated no name so far, and this step counted nothing? */
+  get areUnused(): boolean {
+    return this.prefixes.size === 0 && this.#floors === noFloors
+  }
+
   /** Begins a step. */
   begin(floors: Floors = noFloors): void {
     this.#floors = floors

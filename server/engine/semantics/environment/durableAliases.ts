@@ -1,4 +1,5 @@
 /** Aliases among the durable keys survive a crash, as if one `structuredClone` had saved these keys together. */
+
 import type { AnyMachineSnapshot } from 'xstate'
 import type { Canonical } from '../../confinement/values/canonical.js'
 import {
@@ -7,6 +8,7 @@ import {
   aliasingOf,
   canonicalAliasing,
 } from '../../confinement/values/inPlace/aliasing.js'
+import { Changes } from '../../confinement/values/inPlace/changes.js'
 import type { InPlace } from '../../confinement/values/inPlace/inPlace.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import { aliasingIn } from '../actors/changeable.js'
@@ -22,7 +24,9 @@ export function aliasedContext(context: object, chart: AnyMachineSnapshot | unde
 /** Interns durable keys that come from a step, or from {@link aliasedContext}. */
 export function savedWithAliases(durable: object, inPlace: InPlace | undefined, values: CanonicalValues): Canonical {
   if (!inPlace?.recordsAliases) return values.of(durable)
-  const $aliasing = aliasingOf({ $context: durable }, (object) => (inPlace.isConstant(object) ? 'separate' : undefined))
+  const data = { $context: durable }
+  const changes = new Changes().findIn(data, (object) => (inPlace.isConstant(object) ? 'separate' : undefined))
+  const $aliasing = aliasingOf(data, changes)
   return canonicalSurvivor({ ...durable, $aliasing }, values)
 }
 

@@ -31,6 +31,7 @@ import { areAlike, pendingBefore, type Timer } from '../timers/timers.js'
 import { type LocalState, LocalStateTable } from './localStateTable.js'
 import { movedTo, type Node, prepareNodes } from './nodes.js'
 import { OwnedNode } from './ownedNode.js'
+import { refusedAmong } from './refusedInputs.js'
 import { StepMaker } from './stepMaker.js'
 import type { Step } from './steps.js'
 
@@ -354,10 +355,9 @@ export class LocalStates {
   onInputs(local: number): readonly { readonly input: number; readonly step: Step }[] {
     let steps = this.#onInputs[local]
     if (!steps) {
-      const { role } = this.nodes[this.all[local].node]
       const reads = clockReads()
-      steps = this.inputs.flatMap(({ event, role: receiver }, input) => {
-        const step = receiver === role ? this.onEvent(local, event) : undefined
+      steps = this.#unrefused(local, this.#acceptedInputs(local)).flatMap((input) => {
+        const step = this.onEvent(local, this.inputs[input].event)
         return step ? [{ input, step }] : []
       })
       if (this.dependsOnClock(reads)) return steps
@@ -372,14 +372,34 @@ export class LocalStates {
   onSomeInputs(local: number, isWanted: (input: number) => boolean): ReturnType<LocalStates['onInputs']> {
     const known = this.#onInputs[local]
     if (known) return known.filter(({ input }) => isWanted(input))
-    const { role } = this.nodes[this.all[local].node]
-    const steps: { input: number; step: Step }[] = []
-    for (const [input, { event, role: receiver }] of this.inputs.entries()) {
-      if (receiver !== role || !this.accepts(local, event) || !isWanted(input)) continue
+    const cached = (this.#onInput[local] ??= [])
+    const wanted = this.#acceptedInputs(local).filter(isWanted)
+    const fresh = wanted.filter((input) => !(input in cached))
+    const reads = clockReads()
+    const open = this.#unrefused(local, fresh)
+    if (!this.dependsOnClock(reads)) for (const input of fresh) if (!open.includes(input)) cached[input] = undefined
+    return wanted.flatMap((input) => {
       const step = this.onInput(local, input)
-      if (step) steps.push({ input, step })
-    }
-    return steps
+      return step ? [{ input, step }] : []
+    })
+  }
+
+  #acceptedInputs(local: number): number[] {
+    const { role } = this.nodes[this.all[local].node]
+    const accepted: number[] = []
+    for (let input = 0; input < this.inputs.length; input++)
+      if (this.inputs[input].role === role && this.accepts(local, this.inputs[input].event)) accepted.push(input)
+    return accepted
+  }
+
+  #unrefused(local: number, inputs: number[]): number[] {
+    if (inputs.length === 0) return inputs
+    const events = inputs.map((input) => this.inputs[input].event)
+    const refused = refusedAmong(this.#maker, local, events)
+    const open = inputs.filter((_, at) => !refused[at])
+    // The schedule's weights are tuned to a count of steps that includes these.
+    this.runs.computed += inputs.length - open.length
+    return open
   }
 
   /** Step on one input of the node's role; `undefined` if it has no effect. */

@@ -333,11 +333,13 @@ export class StepMaker {
   #record(node: number, before: number | undefined, whole: LocalStep, start = unchanged): Step {
     const { survivors, held } = this.#writes(node, before, whole, start)
     const step = this.nodes[node].breaksOff ? heldBack(whole, held, this.nodes[node]) : whole
+    this.values.changes = this.nodes[node].stepper.inPlace!.latest
     const outputs = this.outputs(node, step)
     const clock = this.turned(before === undefined ? start.clock : this.#clockOf(before), step.turned)
     const { list, pending } = this.arranged(node, step.timers, clock)
     const input = before === undefined ? this.#remembered(node, start.input) : this.all[before].shape.input
     const next = this.table.up(node, step.snapshot, list, survivors, input)
+    this.values.changes = undefined
     const timers = timerChange(before === undefined ? 0 : this.all[before].timers.length, pending)
     const setsTimers = timers.put.some(({ from }) => from < 0)
     return this.#step(next, {

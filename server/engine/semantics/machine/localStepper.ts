@@ -322,11 +322,31 @@ export class LocalStepper {
     const answer = () => {
       if (this.#compiled?.serves(snapshot, event) ? this.#compiled.can(snapshot, event) : snapshot.can(event))
         return true
-      const isOpen = ({ guard }: AnyTransition) => !guard || isGuardTrue(guard, snapshot, event)
-      return treeOf(snapshot) || snapshot._nodes.some(({ always }) => always?.some(isOpen)) ? undefined : false
+      return treeOf(snapshot) || hasOpenAlways(snapshot, event) ? undefined : false
     }
     // A guard that reads a child needs the live actor.
     return treeOf(snapshot)?.actors.length ? undefined : unlessThrown(() => this.#asUserCode(answer, snapshot, event))
+  }
+
+  /**
+   * Is it certain that no transition takes an event from outside? Only guards run. Only a step can tell if a
+   * guard has an effect, or if the protocol has generated ids.
+   *
+   * @param snapshot has no children
+   */
+  refuses(snapshot: AnyMachineSnapshot, event: EventObject): boolean {
+    const [sources, refusals] = [this.#sources!, countRefusals()]
+    if (this.#system.logics.listens) return false
+    this.#reset(none)
+    this.names.begin()
+    sources.items = undefined
+    const isTaken = () =>
+      (this.#compiled!.serves(snapshot, event)
+        ? this.#compiled!.selects(snapshot, event)
+        : this.machine.getTransitionData(snapshot as never, event).length > 0) || hasOpenAlways(snapshot, event)
+    const isRefused = unlessThrown(() => this.#asUserCode(isTaken, snapshot, event)) === false
+    const isPlain = !takeWrite() && countRefusals() === refusals && !sources.items && running.clockTurned === 0
+    return isRefused && isPlain && !this.#idDecisions?.ids.count && this.names.areUnused
   }
 
   /** @param more what the work depends on, besides the snapshot */
@@ -635,6 +655,12 @@ const none: readonly never[] = []
 
 /** The next step may fill an empty list of the system. */
 const kept = <T>(list: readonly T[]): readonly T[] => (list.length > 0 ? list : none)
+
+/** XState tries eventless transitions after every event. */
+function hasOpenAlways(snapshot: AnyMachineSnapshot, event: EventObject): boolean {
+  const isOpen = ({ guard }: AnyTransition) => !guard || isGuardTrue(guard, snapshot, event)
+  return snapshot._nodes.some(({ always }) => always?.some(isOpen))
+}
 
 function refuseActor(): never {
   throw new ImpureError(`it spawns an actor. ${onlyNodes}`)

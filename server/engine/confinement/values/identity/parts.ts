@@ -26,7 +26,12 @@ export function partsOf(value: unknown): readonly unknown[] {
   if (!isObject(value)) return none
   if (Array.isArray(value)) return unchangedMembers(value)?.summary ?? itemsOf(value)
   if (value instanceof Set) return [...itemsIn(value)]
-  if (value instanceof Map) return [...entriesIn(value)].flat()
+  if (value instanceof Map) {
+    // `flat` is several times slower.
+    const parts: unknown[] = []
+    for (const [key, item] of entriesIn(value)) parts.push(key, item)
+    return parts
+  }
   const fields = fieldsOf(value)
   if (fields) return Object.values(fields)
   const parts: unknown[] = keysIn(value)

@@ -6,11 +6,13 @@
  * A path is plain data with the keys of the value itself. So whatever renames ids or shifts numbers in a state does the
  * same to its paths.
  */
+
 import { appendTo, getOrMake } from '../../../../common/util/collections.js'
 import type { Canonical } from '../canonical.js'
 import { partsOf } from '../identity/parts.js'
 import { keysIn } from '../orders.js'
 import type { CanonicalValues } from '../values.js'
+import type { Changes } from './changes.js'
 import { addDeeply, copyOf, forEachObjectIn, type Slot } from './copies.js'
 import { Likenesses } from './likenesses.js'
 
@@ -23,27 +25,11 @@ export interface Aliasing {
   readonly $fixed: ReadonlySet<Path>
 }
 
-/**
- * Makes exceptions: an object may be `fixed`, or count as `separate` from all others.
- * @param top the field of the whole value in which the object lies
- */
-export type Treatment = (object: object, top: Slot) => 'fixed' | 'separate' | undefined
-
 /** @returns `undefined` if the value is a tree of objects that may all be changed, which is the usual case */
-export function aliasingOf(value: object, treatmentOf: Treatment): Aliasing | undefined {
-  const [seen, shared, fixed] = [new Set<object>(), new Set<object>(), new Set<object>()]
-  const meet = (object: object, top: Slot): void => {
-    if (seen.has(object)) return void shared.add(object)
-    const treatment = treatmentOf(object, top)
-    if (treatment === 'separate') return
-    seen.add(object)
-    if (treatment === 'fixed') addDeeply(fixed, object)
-    else forEachObjectIn(object, (part) => meet(part, top))
-  }
-  forEachObjectIn(value, meet)
+export function aliasingOf(value: object, { shared, fixed, sets }: Changes): Aliasing | undefined {
   if (shared.size + fixed.size === 0) return undefined
   const likenesses = new Likenesses()
-  for (const object of seen) if (object instanceof Set) fixAmbiguous(object, shared, fixed, likenesses)
+  for (const set of sets) fixAmbiguous(set, shared, fixed, likenesses)
   return pathsTo(value, shared, fixed)
 }
 
@@ -107,12 +93,33 @@ interface Place {
  * A deep copy that has exactly the recorded aliases.
  *
  * @param isKept decides whether an object stays as it is. `isFixed` is what the record says.
+ * @param changes is told of each copy
  */
 export function aliasedCopyOf<T extends object>(
   value: T,
   aliasing: Aliasing | undefined,
-  isKept: (object: object, isFixed: boolean) => boolean = () => false,
+  isKept?: (object: object, isFixed: boolean) => boolean,
+  changes?: Changes,
 ): T {
+  const places = aliasing && placesOf(aliasing)
+  const copyPart = (part: object, place: Place | undefined): object => {
+    const made = copy(part, place)
+    changes?.noteCopy(made, part)
+    return made
+  }
+  const copy = (object: object, around: Place | undefined): object =>
+    copyOf(object, (part, slot) => {
+      const place = around && places!.inside(around, slot)
+      if (isKept?.(part, place?.isFixed === true)) return part
+      return place?.group ? (place.group.copy ??= copyPart(part, place)) : copyPart(part, place)
+    })
+  return copy(value, places?.root) as T
+}
+
+function placesOf({ $fixed, $shared }: Aliasing): {
+  readonly root: Place
+  inside(around: Place, slot: Slot): Place | undefined
+} {
   const likenesses = new Likenesses()
   const enter = (place: Place, path: unknown): Place => {
     if (path === null) return place
@@ -122,17 +129,14 @@ export function aliasedCopyOf<T extends object>(
     return enter(next, rest)
   }
   const root: Place = {}
-  for (const path of partsOf(aliasing?.$fixed)) enter(root, path).isFixed = true
-  for (const paths of partsOf(aliasing?.$shared)) {
+  for (const path of partsOf($fixed)) enter(root, path).isFixed = true
+  for (const paths of partsOf($shared)) {
     const group = {}
     for (const path of partsOf(paths)) enter(root, path).group = group
   }
-  const copy = (object: object, around: Place | undefined): object =>
-    copyOf(object, (part, slot) => {
-      const place =
-        typeof slot === 'object' ? around?.[slot[0]]?.get(likenesses.of(slot[1])) : around?.field?.get(String(slot))
-      if (isKept(part, place?.isFixed === true)) return part
-      return place?.group ? (place.group.copy ??= copy(part, place)) : copy(part, place)
-    })
-  return copy(value, root) as T
+  return {
+    root,
+    inside: (around, slot) =>
+      typeof slot === 'object' ? around[slot[0]]?.get(likenesses.of(slot[1])) : around.field?.get(String(slot)),
+  }
 }

@@ -16,8 +16,9 @@ import { lend } from './traps.js'
 export function readable(value: unknown): object | undefined {
   if (!isObject(value)) return undefined
   const bare = untrapped(value)
+  if (Array.isArray(bare)) return bare
   if (isActor(bare)) return undefined
-  if (Object.getPrototypeOf(bare) === Object.prototype || Array.isArray(bare)) return bare
+  if (Object.getPrototypeOf(bare) === Object.prototype) return bare
   return isCollection(value) || isPlainObject(value) || fieldsOf(value) ? value : undefined
 }
 
@@ -32,7 +33,11 @@ function slotAt(collection: object, parts: readonly unknown[], at: number): Slot
   return collection instanceof Map && at % 2 === 1 ? ['value', parts[at - 1]] : ['item', parts[at]]
 }
 
-const isCopiable = (part: unknown): part is object => readable(part) !== undefined && !isBytes(part as object)
+export function isCopiable(part: unknown): part is object {
+  const bare = readable(part)
+  // The test for binary data is slow.
+  return bare !== undefined && (Array.isArray(bare) || isPlainObject(bare) || !isBytes(bare))
+}
 
 /** Visits the parts of an object that {@link copyOf} would offer to its policy. */
 export function forEachObjectIn(object: object, visit: (part: object, slot: Slot) => void): void {

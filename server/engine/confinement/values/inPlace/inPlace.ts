@@ -15,7 +15,8 @@ import { isObject, partsOf } from '../identity/parts.js'
 import { isActor, isOnlyData, uniquesIn } from '../instances/opaque.js'
 import { getterIn } from '../losses.js'
 import { running } from '../running.js'
-import { type Aliasing, aliasedCopyOf, aliasingOf, type Treatment } from './aliasing.js'
+import { type Aliasing, aliasedCopyOf, aliasingOf } from './aliasing.js'
+import { Changes, type Treatment } from './changes.js'
 import { addDeeply, faithfulCopyOf } from './copies.js'
 import { Likenesses } from './likenesses.js'
 import { lend, refusals } from './traps.js'
@@ -32,6 +33,10 @@ export class InPlace {
   readonly kept = new Set<object>()
   /** The key of a getter in a context, which the copies have turned into a constant. */
   getter: string | undefined
+  /** What the latest step has done with its copies. */
+  latest: Changes | undefined
+  /** Knows the copies of the running step. */
+  #running: Changes | undefined
   /** For each object, the run that first put it into a state. */
   readonly #runs = new WeakMap<object, number>()
   /** Counts the objects that were found to be constants only because a second run has returned them. */
@@ -101,11 +106,9 @@ export class InPlace {
   copyOfData<T extends object>(data: T, aliasing: Aliasing | undefined): T {
     const mayBeAlias = this.recordsAliases ? undefined : this.#mayBeAliasIn(data)
     if (this.kept.size > 0) this.kept.clear()
-    return aliasedCopyOf(
-      data,
-      aliasing,
-      (part, isFixed) => (isFixed || mayBeAlias?.(part) === true) && this.#keep(part),
-    )
+    const isKept = (part: object, isFixed: boolean) => (isFixed || mayBeAlias?.(part) === true) && this.#keep(part)
+    this.#running = new Changes()
+    return aliasedCopyOf(data, aliasing, isKept, this.#running)
   }
 
   /** A copy of the durable keys with which a node starts again. */
@@ -125,8 +128,11 @@ export class InPlace {
 
   /** The aliases in a node's data after a step. */
   aliasingOf(data: object, treatmentOf: Treatment): Aliasing | undefined {
-    this.getter ??= getterIn(data)
-    return this.recordsAliases ? aliasingOf(data, treatmentOf) : undefined
+    const changes = (this.#running ?? new Changes()).findIn(data, this.recordsAliases ? treatmentOf : () => undefined)
+    this.#running = undefined
+    this.latest = changes
+    this.getter ??= changes.getter
+    return this.recordsAliases ? aliasingOf(data, changes) : undefined
   }
 
   get hasWritingGuards(): boolean {
@@ -147,7 +153,8 @@ export class InPlace {
   isConstant(object: object): boolean {
     if (this.isKnownConstant(object)) return true
     const run = this.#runs.get(object)
-    const isNew = run === undefined || run === running.run
+    // The step before may have left one of its copies in a cache.
+    const isNew = run === undefined ? !(this.#running && this.latest?.has(object)) : run === running.run
     this.#runs.set(object, isNew ? running.run : lasting)
     if (!isNew) this.#discoveries++
     return !isNew

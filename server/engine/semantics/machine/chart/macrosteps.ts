@@ -88,6 +88,11 @@ export class Macrosteps implements Asker, Outbox {
     return this.#first(snapshot, event).isHandled
   }
 
+  /** Does the event select a transition, be it one that does nothing? */
+  selects(snapshot: AnyMachineSnapshot, event: EventObject): boolean {
+    return this.#first(snapshot, event).transitions.length > 0
+  }
+
   /** Like `machine.transition`. */
   take(host: Host, snapshot: AnyMachineSnapshot, event: EventObject): AnyMachineSnapshot {
     const chart = this.#chart!
