@@ -98,7 +98,9 @@ function* overtakenMessages(run: Run, step: number): Generator<Suspect> {
 /** The steps up to the restart of a node, without the one that loses a message to it. */
 function awaitedRestart(run: Run, loss: number, node: string): Pick<Suspect, 'at' | 'instead' | 'dropped'> | undefined {
   const { moments, sideSteps, replayed } = run.experiments
-  const restart = run.trace.steps.findIndex(({ action }, at) => at > loss && action.type === 'restart' && action.node === node)
+  const restart = run.trace.steps.findIndex(
+    ({ action }, at) => at > loss && action.type === 'restart' && action.node === node,
+  )
   if (restart < 0) return undefined
   const instead: Moment[] = []
   for (const action of replayed.coded.slice(loss + 1, restart + 1)) {
