@@ -24,7 +24,9 @@ export interface Subject {
 type Results = Readonly<Record<string, string | undefined>>
 
 /** Mutants are named after their source text, and real programs are not respelt. */
-const choose = (_: string, cells: readonly FileCell[]) => cells.filter(({ text }) => !/\b(doubt|drive)\(/.test(text))
+export const isCompared = ({ text }: { readonly text: string }): boolean => !/\b(doubt|drive)\(/.test(text)
+
+const choose = (_: string, cells: readonly FileCell[]) => cells.filter(isCompared)
 
 /** Runs a respelt copy of a notebook. @returns `undefined` if there are rules, but none of them applies */
 async function runRespelt({ folder, notebook, needs = ['.'], packages }: Subject, rules: readonly RuleName[]) {

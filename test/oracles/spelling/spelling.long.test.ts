@@ -6,7 +6,7 @@ import { marksCell } from '../../../notebooks/format/fences.js'
 import { blocksOf, manual, root } from '../../docs/pages.js'
 import { gallery, subject } from '../../notebooks/gallery/notebooks.js'
 import { clientsFolder } from '../../protocols/drivers/clients.js'
-import { assertNeutral, type Subject } from './law.js'
+import { assertNeutral, isCompared, type Subject } from './law.js'
 
 function declare(notebook: string, place: () => Omit<Subject, 'notebook'>): void {
   test(`${notebook} has the same results in each spelling`, async () => {
@@ -21,7 +21,7 @@ else {
     if (file.endsWith('.protocol.md')) declare(file, () => ({ folder, killsKernel: file.includes('kernel-dies') }))
   for (const page of manual) {
     const cells = blocksOf(page).filter(marksCell)
-    if (cells.length === 0) continue
+    if (!cells.some(isCompared)) continue
     const hasDrivers = cells.some(({ text }) => text.includes('protocol-notebook/drivers'))
     declare(page, () => ({
       folder: root,
