@@ -3,6 +3,7 @@
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import type { Substitutions } from '../../confinement/substitutions.js'
 import type { Aliasing } from '../../confinement/values/inPlace/aliasing.js'
+import type { Changes, Treatment } from '../../confinement/values/inPlace/changes.js'
 import type { InPlace } from '../../confinement/values/inPlace/inPlace.js'
 import { Likenesses } from '../../confinement/values/inPlace/likenesses.js'
 import { withContext } from '../machine/snapshots.js'
@@ -46,12 +47,17 @@ export interface StepInput {
 }
 
 /** Mutable copies of all that a step gets. @param fired the timer that has the event, if one does */
-export function withCopies(inPlace: InPlace, { snapshot, event, timers }: StepInput, fired?: Timer): StepInput {
+export function withCopies(
+  inPlace: InPlace,
+  { snapshot, event, timers }: StepInput,
+  fired?: Timer,
+  changes?: Changes,
+): StepInput {
   const aliasing = aliasingIn(snapshot)
   const mayHaveAliases = aliasing !== undefined || !inPlace.recordsAliases
   const firing = fired && mayShare(fired) ? [{ ...fired, event }] : []
   const copied = [...firing, ...(mayHaveAliases ? sharingTimers(timers) : [])]
-  const { $context: context, $children, $timers } = inPlace.copyOfData(dataOf(snapshot, copied), aliasing)
+  const { $context: context, $children, $timers } = inPlace.copyOfData(dataOf(snapshot, copied), aliasing, changes)
   const events = Array.from($timers ?? [], (timer) => timer[2])
   const tree = treeOf(snapshot)
   const actors = tree?.actors.map((actor, at) =>
@@ -97,11 +103,11 @@ export function noteSeparateOutcome(event: EventObject, substitutions: Substitut
 }
 
 /** The snapshot after a step that has run on copies, with the record of its aliases. */
-export function withAliasing(inPlace: InPlace, { snapshot, timers }: OwnData): AnyMachineSnapshot {
+export function withAliasing(inPlace: InPlace, { snapshot, timers }: OwnData, changes?: Changes): AnyMachineSnapshot {
   const sharing = sharingTimers(timers)
   const isEvent = (object: object) =>
     sharing.some(({ event }) => event === object || (isRelay(event) && event.event === object))
-  const aliasing = inPlace.aliasingOf(dataOf(snapshot, sharing), (object, top, isCopy) => {
+  const treatmentOf: Treatment = (object, top, isCopy) => {
     if (isStoredRef(object)) return 'separate'
     if (object === snapshot.context || !(isCopy ? Object.isFrozen(object) : inPlace.isConstant(object)))
       return undefined
@@ -109,7 +115,8 @@ export function withAliasing(inPlace: InPlace, { snapshot, timers }: OwnData): A
     if (inPlace.kept.has(object)) return 'fixed'
     // Each timer has its own copy of an event that the machine declares.
     return top === '$timers' && (isEvent(object) || !inPlace.constants.has(object)) ? 'separate' : 'fixed'
-  })
+  }
+  const aliasing = inPlace.aliasingOf(dataOf(snapshot, sharing), treatmentOf, changes)
   if (!aliasing && !aliasingIn(snapshot)) return snapshot
   return withContext(snapshot, snapshot.context, { aliasing, tree: treeOf(snapshot) })
 }

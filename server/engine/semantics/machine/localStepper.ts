@@ -29,6 +29,7 @@ import { EndlessCall } from '../../confinement/endlessCalls.js'
 import { takeWritesBack } from '../../confinement/outside/machines.js'
 import { Substitutions } from '../../confinement/substitutions.js'
 import { asUserCode } from '../../confinement/timeouts.js'
+import { Changes } from '../../confinement/values/inPlace/changes.js'
 import { faithfulCopyOf } from '../../confinement/values/inPlace/copies.js'
 import { type InPlace, lendBytes } from '../../confinement/values/inPlace/inPlace.js'
 import { checkWrites, takeWrite } from '../../confinement/values/inPlace/traps.js'
@@ -378,7 +379,8 @@ export class LocalStepper {
     workDone.xstateRuns++
     this.#reset(given.timers)
     this.#held = [given.snapshot.context, treeOf(given.snapshot), given.event, given.timers]
-    const { snapshot, event, timers } = this.#isOnCopies ? withCopies(this.inPlace!, given, fired) : given
+    const changes = this.#isOnCopies ? new Changes() : undefined
+    const { snapshot, event, timers } = changes ? withCopies(this.inPlace!, given, fired, changes) : given
     if (this.inPlace?.isOn) noteSeparateOutcome(event, this.substitutions)
     const { children, logics } = this.#system
     const tree = treeOf(snapshot)
@@ -398,7 +400,7 @@ export class LocalStepper {
       this.#take(tree ? children.live(event) : event)
       this.#flush()
     }
-    return this.#end(tree !== undefined)
+    return this.#end(tree !== undefined, changes)
   }
 
   get #cannotReplay(): boolean {
@@ -537,10 +539,10 @@ export class LocalStepper {
     system.handled = true
   }
 
-  #end(hadTree: boolean): LocalStep {
+  #end(hadTree: boolean, changes?: Changes): LocalStep {
     const step = this.#result(hadTree)
     if (!this.inPlace || !this.#isOnCopies) return step
-    const snapshot = withAliasing(this.inPlace, step)
+    const snapshot = withAliasing(this.inPlace, step, changes)
     if (this.inPlace.getter) this.substitutions.note({ kind: 'fixedGetters', names: [this.inPlace.getter] })
     return { ...step, snapshot }
   }

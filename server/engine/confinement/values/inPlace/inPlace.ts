@@ -35,8 +35,7 @@ export class InPlace {
   getter: string | undefined
   /** What the latest step has done with its copies. */
   latest: Changes | undefined
-  /** Knows the copies of the running step. */
-  #running: Changes | undefined
+  #latestRun = 0
   /** For each object, the run that first put it into a state. */
   readonly #runs = new WeakMap<object, number>()
   /** Counts the objects that were found to be constants only because a second run has returned them. */
@@ -102,13 +101,12 @@ export class InPlace {
     return copy
   }
 
-  /** A copy of a node's data, aliased as it would be in XState. */
-  copyOfData<T extends object>(data: T, aliasing: Aliasing | undefined): T {
+  /** A copy of a node's data, aliased as it would be in XState. @param changes is told of each copy */
+  copyOfData<T extends object>(data: T, aliasing: Aliasing | undefined, changes?: Changes): T {
     const mayBeAlias = this.recordsAliases ? undefined : this.#mayBeAliasIn(data)
     if (this.kept.size > 0) this.kept.clear()
     const isKept = (part: object, isFixed: boolean) => (isFixed || mayBeAlias?.(part) === true) && this.#keep(part)
-    this.#running = new Changes()
-    return aliasedCopyOf(data, aliasing, isKept, this.#running)
+    return aliasedCopyOf(data, aliasing, isKept, changes)
   }
 
   /** A copy of the durable keys with which a node starts again. */
@@ -127,10 +125,9 @@ export class InPlace {
   }
 
   /** The aliases in a node's data after a step. */
-  aliasingOf(data: object, treatmentOf: Treatment): Aliasing | undefined {
-    const changes = (this.#running ?? new Changes()).findIn(data, this.recordsAliases ? treatmentOf : () => undefined)
-    this.#running = undefined
-    this.latest = changes
+  aliasingOf(data: object, treatmentOf: Treatment, changes = new Changes()): Aliasing | undefined {
+    this.latest = changes.findIn(data, this.recordsAliases ? treatmentOf : () => undefined)
+    this.#latestRun = running.run
     this.getter ??= changes.getter
     return this.recordsAliases ? aliasingOf(data, changes) : undefined
   }
@@ -154,7 +151,7 @@ export class InPlace {
     if (this.isKnownConstant(object)) return true
     const run = this.#runs.get(object)
     // The step before may have left one of its copies in a cache.
-    const isNew = run === undefined ? !(this.#running && this.latest?.has(object)) : run === running.run
+    const isNew = run === undefined ? this.#latestRun === running.run || !this.latest?.has(object) : run === running.run
     this.#runs.set(object, isNew ? running.run : lasting)
     if (!isNew) this.#discoveries++
     return !isNew
