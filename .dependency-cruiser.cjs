@@ -172,6 +172,8 @@ module.exports = {
           '^server/engine/(confinement/effects/(worldGuard|yarnFiles).ts$|search/(checkpoint/(checkpoint|fileFormat).ts|storage/(recordFiles|temporaryFiles).ts|core/threads.ts|core/assembly/build.mjs)$)',
           // It reads the author's code as it was loaded, and V8 forgets a script that has left no function behind.
           '^server/engine/code/browserTests.ts$',
+          // It reads the author's text through source maps, to quote it as it is written.
+          '^server/engine/code/originals.ts$',
           // It only recognises processes and workers.
           '^server/engine/code/graph/channels.ts$',
         ],

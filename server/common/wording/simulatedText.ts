@@ -2,11 +2,14 @@
 
 import type { Cause } from '../report/simulation/campaign.js'
 import type { SimulatedProperty, SimulationReport } from '../report/simulation/simulation.js'
-import { inSeconds, listed, moment, number, timeSpan } from '../util/amounts.js'
+import { inSeconds, listed, moment, number, percent, timeSpan } from '../util/amounts.js'
 import { l10n } from '../util/l10n.js'
 
 /** The phrase of a report's `world` that limits what its verdicts mean. */
 export const notSimulatedText = (names: readonly string[]): string => `declared but not simulated: ${listed(names)}`
+
+/** `50% fast`, `1% slow`. */
+export const paceText = (drift: number): string => `${percent(Math.abs(drift), 6)} ${drift < 0 ? 'slow' : 'fast'}`
 
 /**
  * Summarises the judgements, before the simulated time: `no violation`; `2 properties violated, as expected,`;

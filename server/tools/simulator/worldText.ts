@@ -6,7 +6,7 @@ import { listed, number, percent, plural, rounded } from '../../common/util/amou
 import { toJson } from '../../common/util/json.js'
 import { assumptionText } from '../../common/wording/assumptions.js'
 import { countOfRole } from '../../common/wording/names.js'
-import { notSimulatedText } from '../../common/wording/simulatedText.js'
+import { notSimulatedText, paceText } from '../../common/wording/simulatedText.js'
 import { eventText } from '../../common/wording/values.js'
 import { actorAssumptions } from '../../engine/checker/index.js'
 import { Account } from './account.js'
@@ -95,9 +95,6 @@ function serviceText(service: NonNullable<NodeOptions['service']>): string {
     Object.entries(service).map(([type, time]) => `${timeText(time)} for ${type === '*' ? 'others' : type}`),
   )
 }
-
-/** `50% fast`, `1% slow`. */
-export const paceText = (drift: number): string => `${percent(Math.abs(drift), 6)} ${drift < 0 ? 'slow' : 'fast'}`
 
 /** Commands whose texts describe a state that continues, not an event. */
 const continuing: ReadonlySet<Entry['command']['kind']> = new Set(['partition', 'cut', 'slow', 'poison'])

@@ -108,7 +108,7 @@ export function nameOf(node: ts.Node | undefined): string {
 }
 
 export const isCallOf = (node: ts.Node, name: RegExp): node is ts.CallExpression =>
-  ts.isCallExpression(node) && name.test(nameOf(node.expression))
+  ts.isCallExpression(node) && name.test(nameOf(node.expression)) && node.expression.getText() !== 'Object.assign'
 
 /** Is the node inside of a property with such a name? */
 export const isUnder = (node: ts.Node, name: RegExp): boolean =>

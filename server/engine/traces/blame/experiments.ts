@@ -7,8 +7,16 @@ import { isFairLoop } from '../explain/fairLoop.js'
 import { isAboutPaths, violatesFrom } from '../explain/forbiddenAmong.js'
 import { decidedIn, type Replayed } from '../explain/replayed.js'
 import { Variants } from '../explain/variants.js'
-import type { Suspect } from './run.js'
 import { type Moment, SideSteps } from './sideSteps.js'
+
+/** How a run goes if one of its deviations goes well. */
+export interface Alternative {
+  /** Index of the first step that is different, and the moments in its place. */
+  readonly at: number
+  readonly instead: readonly Moment[]
+  /** The moment in which the run then starts, if that is another one. */
+  readonly first?: Moment
+}
 
 /** Counts rather than times, so that a busy computer shows the same trace. */
 const maxSteps = { ofOne: 2000, ofAll: 20_000 }
@@ -58,10 +66,7 @@ export class Experiments {
    * @param kept actions that are taken after the change, as far as they are possible
    * @throws if the budget is spent, or if the user's code fails or does not end
    */
-  run(
-    { at, instead, first }: Pick<Suspect, 'at' | 'instead' | 'first'>,
-    kept: readonly CodedAction[] = [],
-  ): ExperimentResult {
+  run({ at, instead, first }: Alternative, kept: readonly CodedAction[] = []): ExperimentResult {
     if (this.#steps > maxSteps.ofAll) throw new RangeError('Too many steps were taken.')
     return withTimeout(2 * briefTimeoutMs, () => {
       const moments = first ? [first] : this.moments.slice(0, at + 1)

@@ -5,11 +5,11 @@ import type { Trace, TraceMessage, TraceTiming } from '../../../common/report/tr
 import { toJson } from '../../../common/util/json.js'
 import { ActionKind, indexIn, type Timer } from '../../semantics/index.js'
 import { payloadOf } from '../messagesInFlight.js'
-import type { Experiments } from './experiments.js'
+import type { Alternative, Experiments } from './experiments.js'
 import type { Moment } from './sideSteps.js'
 
 /** A deviation, with what happens if it goes well. */
-export interface Suspect {
+export interface Suspect extends Alternative {
   /** Index of the step that goes wrong, or -1 for the start. */
   readonly step: number
   /** The message that the step comes too early for. */
@@ -21,13 +21,8 @@ export interface Suspect {
   readonly clock?: string
   /** True if it is a deviation whatever its effect, and not just one of several possible orders. */
   readonly isSure?: boolean
-  /** Index of the first step that is different if it goes well, and the moments in its place. */
-  readonly at: number
-  readonly instead: readonly Moment[]
-  /** Indices of the steps that do not happen then. */
+  /** Indices of the steps that do not happen if it goes well. */
   readonly dropped: readonly number[]
-  /** The moment in which the run then starts, if that is another one. */
-  readonly first?: Moment
   /** True if all clocks then keep time. */
   readonly hasExactTicks?: true
 }

@@ -1,11 +1,13 @@
-/** Takes a step of a random program again in plain XState, and notes each value of each expression. It uses none of the engine. */
+/** Takes a step of a random program again in plain XState, and notes each value of each expression. It uses only the engine's parser. */
+
 import assert from 'node:assert/strict'
 import { runInThisContext } from 'node:vm'
-import { type AnyNode, parse } from 'acorn'
 import { type AnyStateMachine, enqueueActions, transition } from 'xstate'
 import { actsOn, messagesOf } from '../../../../server/common/report/trace/actions.js'
 import { nodesAfter } from '../../../../server/common/report/trace/presentState.js'
 import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { parseScript } from '../../../../server/engine/code/scripts.js'
+import type { AnyNode } from '../../../../server/engine/code/syntax.js'
 import { fromJson } from '../../reference/replay.js'
 import { xstateCreators } from '../random/programs.js'
 
@@ -56,13 +58,13 @@ function watched(source: string, node: AnyNode, nodes: AnyNode[], isValue = fals
 /** @returns a function that gives all evaluations of a step, in order */
 export function observerOf(source: string): (trace: Trace, step: number) => Seen[] {
   const nodes: AnyNode[] = []
-  const text = watched(source, parse(source, { ecmaVersion: 'latest', locations: true }), nodes)
+  const text = watched(source, parseScript(source)!, nodes)
   let seen: Seen[] = []
   const last = new Map<AnyNode, Seen>()
   const see = (index: number, value: unknown) => {
     const node = nodes[index]
     const operands = node.type === 'BinaryExpression' ? [last.get(node.left)!, last.get(node.right)!] : []
-    const [code, line] = [source.slice(node.start, node.end), node.loc!.start.line]
+    const [code, line] = [source.slice(node.start, node.end), source.slice(0, node.start).split('\n').length]
     // While the machines are made, values are their cyclic parts.
     if (machines) last.set(node, { code, line, type: node.type, value: plainText(value), operands })
     if (machines) seen.push(last.get(node)!)
