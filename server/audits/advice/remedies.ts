@@ -13,7 +13,7 @@ import { unlessThrown } from '../../common/util/errors.js'
 import type { Attempt, FollowUp } from '../../engine/checker/attempts/attempt.js'
 import { briefTrial } from '../../engine/checker/attempts/trialRuns.js'
 import { withWarnings } from '../../engine/checker/report.js'
-import { traceWriter, untriedFairnessIn } from '../../engine/traces/index.js'
+import { loadTraceWriter, traceWriter } from '../../engine/traces/index.js'
 
 interface Remedy {
   readonly change: object
@@ -25,6 +25,7 @@ export const adviseRemedies: FollowUp = async (report, attempt) => {
   const fixedBy = new Map<string, string[]>()
   for (const [name, found] of Object.entries(properties)) {
     if (found.verdict !== 'violated' || !found.trace) continue
+    await loadTraceWriter()
     const holdsWith = async ({ change }: Remedy) => {
       const tried = await resultWith(change, name, attempt)
       return tried?.verdict === 'holds' && !tried.mayBeVacuous
@@ -96,7 +97,7 @@ async function withTriedFixes(trace: Trace, name: string, attempt: Attempt): Pro
 
 /** Withdraws advice on fairness that opens a way to the goal, if the property is violated with it all the same. */
 async function withTriedFairness(trace: Trace, name: string, attempt: Attempt): Promise<Trace> {
-  const advice = untriedFairnessIn(trace)
+  const advice = traceWriter().untriedFairnessIn(trace)
   if (!advice) return trace
   const { report } = await briefTrial(attempt, advice.apply(attempt.declared), name)
   if (report?.properties[name].verdict !== 'violated') return trace

@@ -8,7 +8,6 @@ export type { Replayed } from './explain/replayed.js'
 export { rowsBelow, type SubExpression, subExpressionsOf } from './explain/subExpressions.js'
 export { narratorOf } from './narrator.js'
 export { lanesOf, machinesOf, namedStatesOf, outlineOf } from './outline.js'
-export { untriedFairnessIn } from './reason/untriedFairness.js'
 export { type Callable, instrumenter, isOrdinary } from './rules/instrumenter.js'
 export { findPlacesWith, placeIn, placeOf, placeOfFunction } from './sourcePlaces.js'
 

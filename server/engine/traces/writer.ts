@@ -6,6 +6,7 @@ export { attachRun, failureIn, runTo } from './failure.js'
 export { judgedHistory, type TraceObservation } from './judgedHistory.js'
 export { Pictures } from './pictures.js'
 export { withDeadlineReason } from './reason/reason.js'
+export { untriedFairnessIn } from './reason/untriedFairness.js'
 export {
   explained,
   lassoTraceOf,
