@@ -34,9 +34,11 @@ const dials = protocol({
   fairness: { inputs: 'weak' },
   properties: ({ always, alwaysPossible, eventually, noDeadEnd, noDeadlock }) => ({
     'never stuck': noDeadlock(),
+    'shows 8': eventually(({ dial }) => dial[0].context.at === 8),
     'shows 9': eventually(({ dial }) => dial[0].context.at === 9),
     'may show 9': alwaysPossible(({ dial }) => dial[0].context.at === 9),
     'no dead end': noDeadEnd(),
+    'below 7': always(({ dial }) => dial[0].context.at < 7),
     'below 8': always(({ dial }) => dial[0].context.at < 8),
     'below 10': always(({ dial }) => dial[0].context.at < 10),
   }),
@@ -133,8 +135,8 @@ test('a run whose loop does not return changes no verdict', async () => {
 
 test('a loop with a rising counter changes no verdict if taking it reaches the goal', async () => {
   const declared = dials.with({ nodes: { dial: { count: 1 } } })
-  const changes = { properties: { 'shows 9': declared.properties['below 8'] } }
-  const plant = { name: 'shows 9', declared, changes, forge: withRun({ loop: 7, raised: ['at'] }) }
+  const changes = { properties: { 'shows 8': declared.properties['below 7'] } }
+  const plant = { name: 'shows 8', declared, changes, forge: withRun({ loop: 6, raised: ['at'] }) }
   assert.deepEqual(await verdictWith(plant), { proposed: 'violated', verdict: 'unknown' })
 })
 
