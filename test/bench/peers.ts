@@ -2,30 +2,41 @@
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { delimiter, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Result } from './contestant.js'
 
 /**
- * Runs TLC on a specification in the source folder of the benchmark. The time is that of the whole process, with the
- * start of the Java machine, because TLC prints its own time in whole seconds only.
+ * Runs TLC on a specification in the source folder of the benchmark.
  *
  * @param jar path of tla2tools.jar
  * @param constants constants that set the size of the model
  */
 export function tlc(jar: string, module: string, constants: Readonly<Record<string, number>>, threads: number): Result {
+  const lines = Object.entries(constants).map(([name, value]) => `CONSTANT ${name} = ${value}`)
+  const config = ['INIT Init', 'NEXT Next', 'INVARIANT Property', 'CHECK_DEADLOCK FALSE', ...lines, ''].join('\n')
+  // This file runs in out/test/bench, but the specifications are not copied there.
+  const source = fileURLToPath(new URL(`../../../test/bench/${module}.tla`, import.meta.url))
+  return runTlc(jar, source, config, threads)
+}
+
+/**
+ * Runs TLC, and throws if it finds an error. The time is that of the whole process, with the start of the JVM, because
+ * TLC prints its own time in whole seconds only.
+ *
+ * @param source path of the root module
+ * @param config text of the configuration
+ */
+export function runTlc(jar: string, source: string, config: string, threads: number): Result {
   const folder = mkdtempSync(join(tmpdir(), 'tlc-'))
   try {
-    const config = join(folder, `${module}.cfg`)
-    const lines = Object.entries(constants).map(([name, value]) => `CONSTANT ${name} = ${value}`)
-    writeFileSync(config, ['INIT Init', 'NEXT Next', 'INVARIANT Property', ...lines, ''].join('\n'))
-    // This file runs in out/test/bench, but the specifications are not copied there.
-    const source = fileURLToPath(new URL(`../../../test/bench/${module}.tla`, import.meta.url))
-    // -deadlock: a state without successors is no error
-    const args = ['-XX:+UseParallelGC', '-cp', jar, 'tlc2.TLC', '-deadlock', '-workers', String(threads)]
-    const found = timed('java', [...args, '-metadir', folder, '-config', config, source], folder)
+    const configFile = join(folder, 'model.cfg')
+    writeFileSync(configFile, config)
+    const classPath = [jar, join(dirname(jar), 'CommunityModules.jar')].join(delimiter)
+    const args = ['-XX:+UseParallelGC', '-cp', classPath, 'tlc2.TLC', '-workers', String(threads)]
+    const found = timed('java', [...args, '-metadir', folder, '-config', configFile, source], folder)
     const [, generated, distinct] =
-      /(\d+) states generated, (\d+) distinct states found, 0 states left/.exec(found.report) ?? []
+      /^(\d+) states generated, (\d+) distinct states found, 0 states left/m.exec(found.report) ?? []
     return { distinct: Number(distinct), generated: Number(generated), ...found, bytes: Number.NaN }
   } finally {
     rmSync(folder, { recursive: true })
@@ -46,8 +57,8 @@ export function stateright(folder: string, example: string, size: readonly numbe
   return { distinct: Number(distinct), generated: Number(generated), ...found, bytes: Number.NaN }
 }
 
-/** Runs a command to its end. Times are in seconds. */
-function timed(command: string, args: readonly string[], cwd: string) {
+/** Runs a command to its end, and throws if it fails. Times are in seconds. */
+export function timed(command: string, args: readonly string[], cwd: string) {
   // The last line of `times` holds the user and system time of the shell's children.
   const shell = ['-c', '"$@" && times', 'sh', command, ...args]
   const begin = performance.now()

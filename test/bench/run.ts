@@ -9,6 +9,7 @@ const script = (file: string) => () =>
 /** The imported parts share the arguments, and one measurement of Y. */
 const parts: Record<string, () => unknown> = {
   comparison: () => import('./checks/comparison.js'),
+  ports: () => import('./checks/ports.js'),
   goals: () => import('./checks/goals.js'),
   designs: () => import('./checks/designs.js'),
   bugs: () => import('./checks/bugs.js'),
