@@ -13,7 +13,7 @@ import { unlessThrown } from '../../common/util/errors.js'
 import type { Attempt, FollowUp } from '../../engine/checker/attempts/attempt.js'
 import { briefTrial } from '../../engine/checker/attempts/trialRuns.js'
 import { withWarnings } from '../../engine/checker/report.js'
-import { loadTraceWriter, traceWriter } from '../../engine/traces/index.js'
+import { isUnexplained, loadTraceWriter, traceWriter } from '../../engine/traces/index.js'
 
 interface Remedy {
   readonly change: object
@@ -30,7 +30,9 @@ export const adviseRemedies: FollowUp = async (report, attempt) => {
       const tried = await resultWith(change, name, attempt)
       return tried?.verdict === 'holds' && !tried.mayBeVacuous
     }
-    for (const remedy of found.asExpected ? [] : defaultsBehind(found.trace, attempt.declared))
+    for (const remedy of found.asExpected || isUnexplained(attempt.declared)
+      ? []
+      : defaultsBehind(found.trace, attempt.declared))
       if (await holdsWith(remedy)) getOrMake(fixedBy, remedy.text, () => []).push(`“${name}”`)
     const trace = await withTriedFairness(await withTriedFixes(found.trace, name, attempt), name, attempt)
     const isOverloaded = trace.steps.slice(trace.loop ?? trace.steps.length).some(isRejection)

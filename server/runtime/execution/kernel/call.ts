@@ -95,6 +95,11 @@ export class Call {
     if (this.settings.trial && name !== 'check') throw new Interrupted()
   }
 
+  /** Nobody reads the report of a check that a keystroke has interrupted, and the next check is waiting. */
+  throwIfAbandoned(): void {
+    if (this.settings.trial && this.signal.aborted) throw new Interrupted()
+  }
+
   /** This call for the rows of a table. The table shows their verdicts, so their progress has only numbers. */
   withoutEarlyVerdicts(): Call {
     const { name, index, sink, settings, workers, signal, enough, show } = this
@@ -116,6 +121,7 @@ export class Call {
     return {
       signal: AbortSignal.any([this.signal, signal, end].filter((each) => !!each)),
       progress: (now) => {
+        this.throwIfAbandoned()
         this.sink.progress(now)
         progress?.(now)
       },

@@ -114,6 +114,7 @@ async function checkInCell(
   options: CheckOptions,
   row?: RowPlace,
 ): Promise<CheckReport> {
+  call.throwIfAbandoned()
   const { settings, workers } = call
   const edited = settings.lastBugs?.(call.index, row && protocol.name)
   const found = await checkWith(
