@@ -10,7 +10,7 @@ import { secondsOfTimes } from '../peers.js'
 import { replayRaft } from './raftSession.js'
 import { replaySession, workspace } from './session.js'
 
-/** Each goal is the most that this build may take, as a share of what 0.5.0 takes. */
+/** Each goal is the most that this build may take, as a share of what 0.5.0 takes, or for the fix 0.9.0. */
 const rows = [
   { key: 'cpu', text: "the README's example in a terminal, CPU s", must: 0.35, aim: 0.15 },
   { key: 'wall', text: 'the same, wall s' },
@@ -22,9 +22,11 @@ const rows = [
     must: 0.35,
     aim: 0.1,
   },
-  { key: 'mending', text: 'a keystroke that mends it, until its verdict, CPU s' },
+  { key: 'mending', text: 'a keystroke that fixes it, until its verdict, CPU s', must: 0.7, aim: 0.4 },
+  { key: 'allOfMending', text: 'the same until all other cells have followed, CPU s', must: 0.5, aim: 0.25 },
   { key: 'verdict', text: 'a later keystroke until its verdict, CPU s', must: 0.35, aim: 0.1 },
-  { key: 'allVerdicts', text: 'the same until the other cells have followed, CPU s' },
+  { key: 'burst', text: 'ten keystrokes with two pauses, until the last verdict, CPU s' },
+  { key: 'allOfBurst', text: 'the same until all other cells have followed, CPU s' },
   { key: 'typeError', text: 'a keystroke until its type error, CPU s', must: 0.4, aim: 0.2 },
   { key: 'completion', text: 'a keystroke until its completions, CPU s', must: 0.4, aim: 0.2 },
   { key: 'first', text: 'starting the server and opening a notebook, CPU s' },

@@ -33,8 +33,8 @@ export function cpuSeconds(pid: number): number {
   }
 }
 
-/** Longer than the server's pauses before it checks an edit. */
-const quietMs = 1200
+/** Longer than each pause of the server, so that the checks of all other cells count for the edit that causes them. */
+const quietMs = 4000
 
 /** Waits until a process has next to nothing to do. @returns its CPU seconds by then */
 export async function cpuSecondsAtRest(pid: number): Promise<number> {
@@ -42,6 +42,6 @@ export async function cpuSecondsAtRest(pid: number): Promise<number> {
     const before = cpuSeconds(pid)
     await setTimeout(quietMs)
     const after = cpuSeconds(pid)
-    if (after - before < 0.025) return after
+    if (after - before < 0.05) return after
   }
 }

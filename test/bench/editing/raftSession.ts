@@ -12,10 +12,20 @@ import { Screen, startEditor } from './screen.js'
 const gallery = join(import.meta.dirname, '../../../../notebooks/gallery')
 /** The machine and its protocol are in the first cell. */
 const machineCell = 0
+const keystrokeMs = 200
+const thinkingMs = 2000
 
 /** CPU seconds of the server and its children, from an action until its result. */
 export type RaftCosts = Record<
-  'output' | 'firstVerdict' | 'mending' | 'verdict' | 'allVerdicts' | 'typeError' | 'completion',
+  | 'output'
+  | 'firstVerdict'
+  | 'mending'
+  | 'allOfMending'
+  | 'verdict'
+  | 'burst'
+  | 'allOfBurst'
+  | 'typeError'
+  | 'completion',
   number
 >
 
@@ -38,40 +48,51 @@ export async function replayRaft(build: string): Promise<RaftCosts> {
   await screen.show([machineCell])
   await notebook.diagnostics(notebook.cells.length - 1)
 
-  let spent = await cpuSecondsAtRest(pid)
-  /** Replaces the letter that follows a text in the machine. */
-  const keystroke = async (after: string, letter: string, result: (caret: number) => Promise<unknown>) => {
-    const before = spent
+  /** Replaces the letter that follows a text in the machine. @returns the caret */
+  const type = async (after: string, letter: string) => {
     const offset = notebook.texts[machineCell].indexOf(after) + after.length
     await screen.overwrite(machineCell, offset, letter)
-    await result(offset + 1)
+    return offset + 1
+  }
+  let spent = await cpuSecondsAtRest(pid)
+  const costOf = async (action: () => Promise<unknown>) => {
+    const before = spent
+    await action()
     const untilResult = cpuSeconds(pid) - before
     spent = await cpuSecondsAtRest(pid)
     return { untilResult, untilRest: spent - before }
   }
-  const divideVotesBy = (digit: string, expected: string) =>
-    keystroke('(peers.length + 1) / ', digit, async () => {
+  /** Types one divisor over the other. A space is a pause to think. */
+  const divideVotesBy = (digits: string, expected: string) =>
+    costOf(async () => {
+      for (const digit of digits) {
+        await setTimeout(digit === ' ' ? thinkingMs : keystrokeMs)
+        if (digit !== ' ') await type('(peers.length + 1) / ', digit)
+      }
       assert.equal(await until(() => /holds|violated/.exec(screen.lensesOf(machineCell))?.[0]), expected)
     })
   const first = await divideVotesBy('4', 'violated')
   const fixed = await divideVotesBy('2', 'holds')
   const broken = await divideVotesBy('5', 'violated')
-  const typeError = await keystroke('=> votes.siz', 'z', () =>
-    until(() => editor.latest(notebook.cell(machineCell)).some(({ source }) => source === 'ts')),
-  )
-  const completion = await keystroke('=> votes.si', 's', async (caret) => {
-    const { items } = await notebook.completeAt(machineCell, caret)
-    assert.ok(items.some(({ label }) => label === 'size'))
+  const burst = await divideVotesBy('6789 467 892', 'holds')
+  const typeError = await costOf(async () => {
+    await type('=> votes.siz', 'z')
+    await until(() => editor.latest(notebook.cell(machineCell)).some(({ source }) => source === 'ts'))
   })
+  const { items } = await notebook.completeAt(machineCell, await type('=> votes.si', 's'))
+  const completion = cpuSeconds(pid) - spent
+  assert.ok(items.some(({ label }) => label === 'size'))
   await editor.close()
   return {
     output,
     firstVerdict: first.untilResult,
     mending: fixed.untilResult,
+    allOfMending: fixed.untilRest,
     verdict: (fixed.untilResult + broken.untilResult) / 2,
-    allVerdicts: (fixed.untilRest + broken.untilRest) / 2,
+    burst: burst.untilResult,
+    allOfBurst: burst.untilRest,
     typeError: typeError.untilResult,
-    completion: completion.untilResult,
+    completion,
   }
 }
 

@@ -16,6 +16,7 @@ export const startEditor = (build: string): Promise<Editor> =>
 export class Screen {
   #visible: readonly number[] = []
   #lenses = new Map<number, CodeLens[]>()
+  #debounce: NodeJS.Timeout | undefined
 
   static async open(editor: Editor, name: string): Promise<Screen> {
     const { cells } = parseNotebook(readFileSync(join(editor.folder, name), 'utf8'))
@@ -43,9 +44,11 @@ export class Screen {
     await this.notebook.edit(cell, offset, offset + 1, letter)
     const caret = TextDocument.create('', '', 1, this.notebook.texts[cell]).positionAt(offset + 1)
     const context = { diagnostics: [], triggerKind: CodeActionTriggerKind.Automatic }
-    setTimeout(() => {
-      void this.#ask('codeAction', cell, { range: { start: caret, end: caret }, context })
-      void this.#decorate([cell])
+    clearTimeout(this.#debounce)
+    this.#debounce = setTimeout(() => {
+      const actions = this.#ask('codeAction', cell, { range: { start: caret, end: caret }, context })
+      // The server refuses a request that the next keystroke has outdated.
+      void Promise.allSettled([actions, this.#decorate([cell])])
     }, debounceMs)
   }
 
