@@ -1,5 +1,5 @@
 /**
- * Checks protocols while the user types: the cell nearest to the edit at once, and the others when the keyboard rests.
+ * Checks protocols while the user types: the cell nearest to the edit at once, and the others once typing has stopped.
  * Runs and the types of the edited cell come first.
  */
 import { setTimeout } from 'node:timers/promises'
@@ -11,9 +11,12 @@ import { violationsIn } from './violations.js'
 const passes: readonly { scope: Scope; pauseMs: number; factor: number }[] = [
   // The user waits for this verdict, and the next keystroke cancels it anyway.
   { scope: 'nearest', pauseMs: 250, factor: 10 },
-  { scope: 'all', pauseMs: 1000, factor: 1 },
-  { scope: 'all', pauseMs: 3000, factor: 10 },
+  // A check that runs out of time starts over. So only cells of unknown cost get a short try, lest one delay the rest.
+  { scope: 'untried', pauseMs: 3000, factor: 1 },
+  { scope: 'all', pauseMs: 0, factor: 10 },
 ]
+/** Code with a type error is probably half typed, so its check waits this much longer. */
+const halfTypedMs = 1000
 /** How long background work waits for the nearest verdict. */
 const nearestMs = 4000
 const defaultBudgetMs = 300
@@ -88,14 +91,15 @@ class Watch {
     for (const { scope, pauseMs, factor } of passes) {
       await setTimeout(pauseMs, undefined, { signal, ref: false })
       await notebooks.foreground.idle('verdict')
+      if (scope === 'nearest' && edited.some(({ id }) => publisher.typeErrorsOf(id).length > 0)) {
+        endWait()
+        await setTimeout(halfTypedMs, undefined, { signal, ref: false })
+      }
       const { checkAsYouType = {} } = await settings.section('protocolNotebook')
       const { enabled = true, budget = defaultBudgetMs } = checkAsYouType as { enabled?: boolean; budget?: number }
       signal.throwIfAborted()
-      // Code with a type error is probably half typed, so it waits for the next pass.
-      const isEarly = scope === 'nearest' && edited.some(({ id }) => publisher.typeErrorsOf(id).length > 0)
       if (!enabled || !kernel.trusted() || !isSaved) this.#show([])
-      else if (!isEarly)
-        await this.#lookAhead.check(scope, budget * factor, signal, () => this.#show(this.#lookAhead.standings))
+      else await this.#lookAhead.check(scope, budget * factor, signal, () => this.#show(this.#lookAhead.standings))
       endWait()
     }
   }

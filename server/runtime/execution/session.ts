@@ -286,12 +286,12 @@ export class NotebookSession {
     const { promise: ended, resolve: end } = Promise.withResolvers<Ending>()
     // The process starts while the cell is compiled.
     const kernel = this.#liveKernel()
-    const compiled = unlessThrown(() => compileCell(cell), RangeError)
+    const trial = this.options.trial?.(cell)
+    const compiled = unlessThrown(() => compileCell(cell, trial?.omitsChecks), RangeError)
     if (!compiled) return this.#failed(cell, job, { name: 'SyntaxError', message: tooDeep, frames: [] })
     this.#running = { cell, exercise, tails: new Map(), ended, end }
     if (this.#latest?.job !== job) kernel.send({ type: 'layout', layout: job.layout })
     this.#latest = { cell, job, seenChecks: new Set() }
-    const trial = this.options.trial?.(cell)
     const isLast = this.options.runsOnce === true && cell === job.cells.findLast(({ id }) => job.requested.has(id))
     kernel.send({ type: 'run', cell: compiled, isLast, bugs: job.bugs.get(cell.id), ...(trial && { trial }) })
     const ending = await ended

@@ -111,5 +111,13 @@ export function calledBy(statement: ts.Statement): string | undefined {
   return ts.isCallExpression(call) && ts.isIdentifier(call.expression) ? call.expression.text : undefined
 }
 
+/** True if a cell awaits nothing but checks whose reports it drops, so that none of its values depends on a check. */
+export const dropsReports = bySyntax(({ statements }: ts.SourceFile): boolean =>
+  statements
+    .filter((statement) => calledBy(statement) !== 'check')
+    .flatMap((statement) => nodesIn(statement).filter(ts.isAwaitExpression))
+    .every((awaited) => ts.findAncestor(awaited, ts.isFunctionLike)),
+)
+
 /** Text of the line comment that a cell begins with. */
 export const headingOf = (text: string): string | undefined => /^\s*\/\/ *(.*\S)/.exec(text)?.[1]

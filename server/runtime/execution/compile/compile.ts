@@ -8,6 +8,7 @@ import { basename } from 'node:path'
 import ts from 'typescript'
 import { EncodingError, readText } from '../../../../notebooks/format/index.js'
 import type { CellError } from '../../../common/report/output.js'
+import { cellFunctions } from '../../../common/report/tools.js'
 import { analyseCells, type CellSource, type LinkedCell, meansValue, tooDeep } from '../../language/cells.js'
 import { partOfNotebook } from '../../language/notebookFile.js'
 import { withoutQuery } from '../../language/project/assets.js'
@@ -39,12 +40,14 @@ import { withoutRuns } from './withoutRuns.js'
 /**
  * Compiles a cell without syntax errors. The code exports the names that later cells may use.
  *
+ * @param omitsChecks true if only the cell's declarations are needed
  * @throws RangeError if the code is nested too deeply
  */
-export function compileCell(cell: LinkedCell): CompiledCell {
+export function compileCell(cell: LinkedCell, omitsChecks = false): CompiledCell {
   const { prefix, text } = moduleOf(cell, cellSpecifier)
   const declaredLast: string[] = []
-  const change = (file: ts.SourceFile) => withoutReexports(showLast(file, declaredLast))
+  const change = (file: ts.SourceFile) =>
+    withoutReexports(omitsChecks ? withoutShows(file, ['check']) : showLast(file, declaredLast))
   const { diagnostics: _, ...module } = compile(text, asCell, change)
   return { ...module, prefix, id: cell.id, declaredLast }
 }
@@ -162,8 +165,9 @@ function compilePart(path: string, part: string, importer: string, keepsShows: b
     return { text, compiled: compile(text, asCell) }
   }
   const { text } = moduleOf(cell, (id) => `./${basename(path)}#${id}`)
-  const own = new Set(declaringCells(cells).keys())
-  return { text, compiled: compile(text, asCell, (file) => (keepsShows ? file : withoutShows(file, own))) }
+  const own = declaringCells(cells)
+  const shows = keepsShows ? [] : cellFunctions.filter((name) => !own.has(name))
+  return { text, compiled: compile(text, asCell, (file) => withoutShows(file, shows)) }
 }
 
 function compile(

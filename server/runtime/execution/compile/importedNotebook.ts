@@ -8,7 +8,6 @@ import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import ts from 'typescript'
 import { readText } from '../../../../notebooks/format/index.js'
-import { cellFunctions } from '../../../common/report/tools.js'
 import { calledBy } from '../../language/cellFacts.js'
 import { analyseCells, type LinkedCell } from '../../language/cells.js'
 import { listedBy, originalName, specifierOf } from '../../language/imports.js'
@@ -126,12 +125,9 @@ export function nameImports(file: ts.SourceFile, { factory }: ts.TransformationC
   return factory.updateSourceFile(file, statements)
 }
 
-/** Leaves out the statements that only show something: `await check(...)`, `show(...)`. */
-export function withoutShows(file: ts.SourceFile, own: ReadonlySet<string>): ts.SourceFile {
-  const shows = (statement: ts.Statement) =>
-    cellFunctions.some((name) => name === calledBy(statement) && !own.has(name))
-  return ts.factory.updateSourceFile(
+/** Leaves out the statements that call one of these functions only to show something, as `await check(...)` does. */
+export const withoutShows = (file: ts.SourceFile, names: readonly string[]): ts.SourceFile =>
+  ts.factory.updateSourceFile(
     file,
-    file.statements.filter((statement) => !shows(statement)),
+    file.statements.filter((statement) => !names.includes(calledBy(statement) ?? '')),
   )
-}

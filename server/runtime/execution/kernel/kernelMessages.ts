@@ -62,6 +62,8 @@ export interface Trial {
   readonly protocols: readonly string[]
   /** False if these protocols may be meant only for simulations, so that it is no error if a check refuses them. */
   readonly mustBeCheckable: boolean
+  /** True if the cell runs only for what it declares, without its statements such as `await check(raft)`. */
+  readonly omitsChecks?: boolean
 }
 
 export type ToKernel =

@@ -4,6 +4,7 @@ import os from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
+import { checksOf } from '../../../../server/common/report/checkTable.js'
 import { BackgroundKernel } from '../../../../server/runtime/execution/backgroundKernel.js'
 import { LookAhead } from '../../../../server/runtime/execution/lookAhead.js'
 import type { CellSource } from '../../../../server/runtime/language/cell.js'
@@ -139,6 +140,58 @@ test('a design that is violated as expected is not the nearest verdict', async (
   lookAhead.update(withMistake(-1, ' // edited'))
   await lookAhead.check('nearest', 20_000, signal)
   assert.match(verdictsOf(lookAhead), /violated violated$/)
+})
+
+test('the nearest cell waits for no check of a cell that it needs, unless it could read the report', async (context) => {
+  const withBase = (statement: string, limit: string): CellSource[] => [
+    { id: 'imports', text: withLimit(0)[0].text.replace('protocol }', 'check, protocol }') },
+    { id: 'base', text: `${below('base', '1').text}\n${statement}` },
+    below('near', `base.name.length - ${limit}`),
+  ]
+  for (const [statement, limit, expected] of [
+    ['await check(base)', '4', 'checking violated'],
+    ['const { verdict } = await check(base)', '4 + verdict.length', 'holds holds'],
+  ]) {
+    const lookAhead = lookAheadOf(withBase(statement, '0'))
+    context.after(() => lookAhead.kernel.rest())
+    lookAhead.update(withBase(statement, limit))
+    await lookAhead.check('nearest', 20_000, signal)
+    assert.equal(verdictsOf(lookAhead), `checking ${expected}`)
+    await lookAhead.check('all', 20_000, signal)
+    assert.equal(verdictsOf(lookAhead), `checked ${expected.replace('checking', 'holds')}`)
+  }
+})
+
+test('a cell gets its short try only once', async (context) => {
+  const lookAhead = lookAheadOf(withLimit(1))
+  context.after(() => lookAhead.kernel.rest())
+  await lookAhead.check('untried', 20_000, signal)
+  assert.equal(verdictsOf(lookAhead), 'holds holds holds')
+  lookAhead.update([...withLimit(0), below('added', 'limit')])
+  await lookAhead.check('untried', 20_000, signal)
+  assert.equal(verdictsOf(lookAhead), 'checking checking violated')
+})
+
+test('an interrupted check makes no report, and the other rows of its table do not start', async (context) => {
+  const text = `${striking.replace('protocol }', 'check, protocol }').replaceAll('30', '1e9')}
+const checking = check([clocks, clocks.with({ name: 'second' })])
+console.log('begun')
+await checking`
+  const { kernel, cells } = lookAheadOf([{ id: 'table', text }])
+  context.after(() => kernel.rest())
+  const typing = new AbortController()
+  const reports: unknown[] = []
+  await kernel.run({
+    cells,
+    requested: ['table'],
+    trial: () => ({ milliseconds: 600_000, protocols: [], mustBeCheckable: true }),
+    listener: {
+      output: (_, output) => ('report' in output ? reports.push(...checksOf(output.report)) : typing.abort()),
+    },
+    signal: typing.signal,
+  })
+  assert.ok(typing.signal.aborted)
+  assert.deepEqual(reports, [])
 })
 
 test('the late report of an aborted check does not count for the new text', async (context) => {
