@@ -11,6 +11,12 @@ import { isUnlimited, withoutCopies, workOf } from '../engine/search/index.js'
 /** After the full search hits a limit, the growth probe may match its work, clamped to this range of portions. */
 const portionsAfterLimit = { min: 4, max: 32 }
 
+/**
+ * While a value seems to rise, the full search gets only a tenth of the time. So the probe first looks for a cap that
+ * the code may have, until it has raised the value this often, or has had this many turns.
+ */
+const urgency = { records: 64, turns: 24 }
+
 /** Runs the growth probe, which gives no verdicts but tells the other strategies which values keep growing. */
 export class GrowthProbing extends Strategy {
   #isUrgent = false
@@ -23,14 +29,21 @@ export class GrowthProbing extends Strategy {
     return this.attempt.observations.probe.work
   }
 
-  /** The probe becomes urgent well before the time limit for infinite models, as a long search seldom pauses. */
+  /**
+   * The probe is urgent while it looks for a cap. It also becomes so well before the time limit for infinite
+   * models, as a long search seldom pauses.
+   */
   override get isUrgent(): boolean {
     return this.#isUrgent
   }
 
   appliesTo({ search, awaits }: CheckStatus): boolean {
     const { observations, thresholds, clock, options, protocol } = this.attempt
-    this.#isUrgent = clock.isMain && clock.checkSeconds >= thresholds.endlessSeconds / 3 && isUnlimited(search, options)
+    const { values, hasLevelledOff, records } = observations.probe.rises
+    const isEarly = records < urgency.records && this.work < urgency.turns * thresholds.portion
+    const mayBeCapped = values === 'rising' && !hasLevelledOff && isEarly
+    const isLate = clock.isMain && clock.checkSeconds >= thresholds.endlessSeconds / 3 && isUnlimited(search, options)
+    this.#isUrgent = mayBeCapped || isLate
     const isDone = observations.probe.isDone || this.work >= maxGrowthProbeTurns * thresholds.portion
     return !isDone && awaits(Object.keys(protocol.properties))
   }

@@ -249,8 +249,14 @@ export interface SearchCounts {
   readonly cutByInFlight: number
   readonly configurations: number
   readonly localSteps: number
+  /** Those of the local steps for which no machine had to run. */
+  readonly skippedSteps?: number
 }
 
-/** The deterministic cost of a search: one unit per successor, and 100 per step that had to run a machine. */
-export const workOf = ({ generated, localSteps }: Pick<SearchCounts, 'generated' | 'localSteps'>): number =>
-  generated + 100 * localSteps
+/** The deterministic cost of a search: one unit per successor, 100 per step that had to run a machine, 3 per other step. */
+export const workOf = ({
+  generated,
+  localSteps,
+  skippedSteps = 0,
+}: Pick<SearchCounts, 'generated' | 'localSteps' | 'skippedSteps'>): number =>
+  generated + 100 * (localSteps - skippedSteps) + 3 * skippedSteps

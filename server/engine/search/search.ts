@@ -207,6 +207,7 @@ export class Search<
       cutByInFlight,
       configurations: configurations.size,
       localSteps: model.localStates.computed,
+      skippedSteps: model.localStates.runs.skipped,
     }
   }
 

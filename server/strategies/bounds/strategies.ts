@@ -44,7 +44,8 @@ export class RisingValueBounds extends BoundDeepening {
 
   protected hasBounds(report?: CheckReport): boolean {
     if (report?.growing) this.#growthSeenBySearch = [report.growing, ...(report.growing.others ?? [])]
-    return report ? report.growing !== undefined : this.attempt.observations.probe.rises.growing.length > 0
+    const { growing, hasLevelledOff } = this.attempt.observations.probe.rises
+    return report ? report.growing !== undefined : growing.length > 0 && !hasLevelledOff
   }
 
   protected boundAt(level: number): TrialBound | undefined {

@@ -5,6 +5,7 @@ import { withOnlyProperties as withOnly } from '../../../server/engine/checker/a
 import type { CheckOptions } from '../../../server/engine/checker/index.js'
 import { startThreadsAfter } from '../../../server/engine/search/options.js'
 import { NearMachines } from '../../server/features/cluster/nearMachines.js'
+import { reuseStepsAtOnce } from '../twin/stepping.js'
 import { crowdSpec, protocolSpec } from './random/drawProtocols.js'
 import { kinds, type PropertySpec } from './random/properties.js'
 import { type ProtocolSpec, propertyName, protocolOf } from './random/protocols.js'
@@ -98,6 +99,7 @@ function searches(spec: ProtocolSpec, plain: CheckReport, choice: number): Recor
     'a checkpoint': distinct > 5 && (() => resumed(protocolOf(spec), distinct >> 1, () => protocolOf(spec))),
     'a cluster': complete && distinct > 30 && safety.length > 0 && (() => onCluster(spec, safety)),
     only: names.length > 1 && (() => checked(protocolOf(spec), { only: [names[choice % names.length]!] })),
+    'steps that are reused at once': () => reusingSteps(spec),
     'an unrelated property': () => checked(protocolOf({ ...spec, properties: more })),
   }
 }
@@ -124,6 +126,11 @@ async function inThreads(spec: ProtocolSpec): Promise<CheckReport | undefined> {
   } finally {
     startThreadsAfter.states = states
   }
+}
+
+function reusingSteps(spec: ProtocolSpec): Promise<CheckReport | undefined> {
+  const end = reuseStepsAtOnce()
+  return checked(protocolOf(spec)).finally(end)
 }
 
 async function onCluster(spec: ProtocolSpec, only: readonly string[]): Promise<CheckReport | undefined> {

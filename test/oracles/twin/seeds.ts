@@ -4,6 +4,7 @@
 
 import assert from 'node:assert/strict'
 import { chunk, mapValues } from 'es-toolkit'
+import { withCleanup } from '../../../protocols/model/cleanups.js'
 import { getOrMake } from '../../../server/common/util/collections.js'
 import { asOneCheck } from '../../../server/engine/code/perCheck.js'
 import type { Minimums } from '../../seeded.js'
@@ -16,7 +17,7 @@ import type { Difference } from './holding.js'
 import { type InPlaceCase, randomInPlaceCase, runOf } from './inPlaceMachine.js'
 import { randomBusyCase, randomCase } from './randomMachine.js'
 import { smallest } from './smaller.js'
-import { byChart, byXState } from './stepping.js'
+import { byChart, byXState, reuseStepsAtOnce } from './stepping.js'
 import { made, textOf } from './term.js'
 import * as words from './words.js'
 
@@ -104,7 +105,9 @@ const ofStatechart: Comparison<Case> = (seed, term) => compare(made(term, words)
 
 const ofChanger: Comparison<InPlaceCase> = (seed, term) => {
   const run = runOf(seed, term)
-  return compare(run, 'step') ?? compare(run, 'simulation') ?? compare(run, seed % 2 ? 'search' : 'search in any order')
+  const inModels = () => compare(run, 'step') ?? compare(run, seed % 2 ? 'search' : 'search in any order')
+  const onDrafts = () => withCleanup(inModels, reuseStepsAtOnce())
+  return inModels() ?? compare(run, 'simulation') ?? onDrafts()
 }
 
 const ofFamily: Comparison<Family> = (seed, term) => compareFamily(term, seed % 16 ? 'step' : 'search')

@@ -1,5 +1,6 @@
 /** Chooses who takes the product's steps: XState, or the compiled chart. */
 import { withCleanup } from '../../../protocols/model/cleanups.js'
+import { Identities } from '../../../server/engine/semantics/locals/identities.js'
 import { Chart, type Microstep } from '../../../server/engine/semantics/machine/chart/chart.js'
 import { Macrosteps } from '../../../server/engine/semantics/machine/chart/macrosteps.js'
 
@@ -11,6 +12,15 @@ function stepping<T>(compilesAfter: number, work: () => T): T {
   return withCleanup(work, () => {
     Macrosteps.compilesAfter = before
   })
+}
+
+/** Lets steps run on drafts, and be reused, from the first one on. @returns the function that ends this */
+export function reuseStepsAtOnce(): () => void {
+  const { maxWatched } = Identities
+  Identities.maxWatched = -1
+  return () => {
+    Identities.maxWatched = maxWatched
+  }
 }
 
 export const byXState = <T>(work: () => T): T => stepping(never, work)

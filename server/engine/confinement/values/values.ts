@@ -132,6 +132,13 @@ export class CanonicalValues {
     }
   }
 
+  /** Like {@link of}, for a plain array or object of our own whose parts are all canonical. */
+  ofParts(container: object): Canonical {
+    const canonical = Array.isArray(container) ? this.#array(container, 0, true) : this.#object(container as never, 0)
+    this.#places.pop()
+    return canonical
+  }
+
   /** Runs work on values whose objects say nothing about constants or aliases, because they are some node's own. */
   unnoted<T>(work: () => T): T {
     const { lasting, newObjects } = this
@@ -251,14 +258,14 @@ export class CanonicalValues {
     return this.#object(value as Record<string, unknown>, depth)
   }
 
-  #array(value: readonly unknown[], depth: number): Canonical {
+  #array(value: readonly unknown[], depth: number, hasOnlyItems = false): Canonical {
     const members = this.sharesMemberLists && unchangedMembers(value)
     if (members) return this.#known.get(members.original) ?? this.#members(members.original, members.summary[0])
     const { length } = value
     const before = length > longArray ? this.#extended(value) : undefined
     const first = before ? itemsOf(before.value as unknown[]) : []
     // Listing the keys of a log would cost more than all the rest.
-    if (!before) this.loss ??= lossOf(value)
+    if (!before && !hasOnlyItems) this.loss ??= lossOf(value)
     if (before && first.length === length) return before
     const hash = before ? new Hash(before.a, before.b, before.levels - 1) : new Hash(kinds.array)
     const added: unknown[] = []

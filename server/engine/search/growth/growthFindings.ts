@@ -11,6 +11,8 @@ export interface GrowthFindings {
   readonly values: 'unknown' | 'bounded' | 'rising' | 'endless'
   /** True if no value counts as rising yet, but new runs still raise a counter, perhaps only through a race. */
   readonly isClimbing: boolean
+  /** True if the values are `rising`, but several runs in a row have failed to raise any of them further. */
+  readonly hasLevelledOff: boolean
   /** The values that keep growing in the nodes, most frequently raised first. */
   readonly growing: readonly Growing[]
   /** Names of the growing values that are only copied from other values. */
@@ -32,6 +34,7 @@ export interface RisingCounters {
 export const unknownGrowth: GrowthFindings = {
   values: 'unknown',
   isClimbing: false,
+  hasLevelledOff: false,
   growing: [],
   copies: [],
   capped: [],

@@ -72,6 +72,9 @@ const copiedValueStepShare = 1 / 8
  */
 const capCriteria = { failures: 16, ofCounter: 128, streaks: 4, fewer: 5, steps: 20_000 }
 
+/** This many runs without a new maximum are enough for the schedule, which can afford to be wrong. */
+const runsToLevelOff = 12
+
 /** After this many runs without a new maximum, a value is retried from the start with one message type withheld. */
 const failuresToStarve = 4
 
@@ -102,6 +105,8 @@ export class GrowthFinder implements RunObserver {
   #growthDetector!: GrowthDetector
   #deliveredMessage: object | undefined
   #freshRunCount = 0
+  /** The number of runs since one has raised a rising value further than before. */
+  #runsSinceRise = 0
   #faultSettings: FaultSettings = {}
   /** The message types seen so far. The first `#starvedTypeCount` types have each been withheld in one run. */
   readonly #messageTypes = new Set<string>()
@@ -138,9 +143,14 @@ export class GrowthFinder implements RunObserver {
     const counted = rising.filter(({ rise }) => rise.unit === 'value' || rise.unit === 'entries')
     const isBounded = protocol.within !== undefined || Object.keys(protocol.timers ?? {}).length > 0
     const isFree = ({ rise }: ValueTrend) => !isBounded && !rise.isInMessage && !mayBeCappedByCode(protocol, rise)
+    const values = counted.length === 0 ? 'bounded' : counted.some(isFree) ? 'endless' : 'rising'
     return {
-      values: counted.length === 0 ? 'bounded' : counted.some(isFree) ? 'endless' : 'rising',
+      values,
       isClimbing: counted.length === 0 && !protocol.growing && this.#unresolvedBestRuns.some(mayBeSlowCounter),
+      hasLevelledOff:
+        values === 'rising' &&
+        this.#runsSinceRise >= runsToLevelOff &&
+        !risen.some(({ roseUntilLimit }) => roseUntilLimit),
       growing,
       copies: ofNodes.flatMap(({ rise, isCopy }) => (isCopy && rise.unit === 'value' ? rise.of : [])),
       capped: risen.filter(isCapped).flatMap(({ trend }) => (isCopiedValue(trend) ? [] : trend.rise.of)),
@@ -385,6 +395,7 @@ export class GrowthFinder implements RunObserver {
   #keepBestRuns(continued: BestRun | undefined, steps: number): void {
     const { setting, moves, isOvergrown } = this.#runGenerator.world
     const isLongest = isOvergrown || moves.length > runLengths.most
+    this.#runsSinceRise++
     for (const [key, trend] of this.#trends) {
       const best = this.#bestRuns.get(key)
       const { length } = trend.recordMoves
@@ -398,6 +409,8 @@ export class GrowthFinder implements RunObserver {
       const worstStreak = best ? Math.max(best.worstStreak, best.failures - Number(best === continued)) : 0
       const spent = (best?.spentSteps ?? 0) + (best === continued ? 0 : steps)
       trend.isCopy &&= best?.trend.isCopy ?? true
+      const hasRisen = length >= this.model.nodes.length + minRecords.toRise
+      if (hasRisen) this.#runsSinceRise = 0
       this.#bestRuns.set(key, {
         trend,
         script: { setting, moves },
@@ -407,7 +420,7 @@ export class GrowthFinder implements RunObserver {
         worstStreak,
         spentSteps: spent,
         roseUntilLimit: isTop,
-        hasRisen: trend.recordMoves.length >= this.model.nodes.length + minRecords.toRise,
+        hasRisen,
       })
     }
   }

@@ -16,7 +16,7 @@ export const aliasingIn = (snapshot: AnyMachineSnapshot | undefined): Aliasing |
   (snapshot as { readonly aliasing?: Aliasing } | undefined)?.aliasing
 
 interface NodeData {
-  readonly $context: object
+  $context: object | undefined
   readonly $children?: readonly (object | undefined)[]
   /** A Set, because the order of timers depends on their contents. */
   readonly $timers?: ReadonlySet<readonly [id: Timer['id'], to: Timer['to'], event: EventObject]>
@@ -57,7 +57,10 @@ export function withCopies(
   const mayHaveAliases = aliasing !== undefined || !inPlace.recordsAliases
   const firing = fired && mayShare(fired) ? [{ ...fired, event }] : []
   const copied = [...firing, ...(mayHaveAliases ? sharingTimers(timers) : [])]
-  const { $context: context, $children, $timers } = inPlace.copyOfData(dataOf(snapshot, copied), aliasing, changes)
+  const draft = changes && inPlace.draftOf(snapshot.context, changes)
+  const data = dataOf(snapshot, copied)
+  if (draft) data.$context = undefined
+  const { $context: context = draft!, $children, $timers } = inPlace.copyOfData(data, aliasing, changes)
   const events = Array.from($timers ?? [], (timer) => timer[2])
   const tree = treeOf(snapshot)
   const actors = tree?.actors.map((actor, at) =>
@@ -117,6 +120,8 @@ export function withAliasing(inPlace: InPlace, { snapshot, timers }: OwnData, ch
     return top === '$timers' && (isEvent(object) || !inPlace.constants.has(object)) ? 'separate' : 'fixed'
   }
   const aliasing = inPlace.aliasingOf(dataOf(snapshot, sharing), treatmentOf, changes)
-  if (!aliasing && !aliasingIn(snapshot)) return snapshot
-  return withContext(snapshot, snapshot.context, { aliasing, tree: treeOf(snapshot) })
+  // Drafts may form a cycle only with an alias. Interning then reads through them, and refuses it.
+  const context = changes && !aliasing ? changes.contentsOf(snapshot.context) : snapshot.context
+  if (!aliasing && !aliasingIn(snapshot) && context === snapshot.context) return snapshot
+  return withContext(snapshot, context, { aliasing, tree: treeOf(snapshot) })
 }

@@ -59,10 +59,13 @@ export function unlessChoosing<M, C, S>(
  * @param make runs the step
  * @param isSampled true if outcomes are computed only on demand. Then only their own steps say whether they are silent.
  * @param max see {@link everyOutcome}
+ * @returns the step itself if it turns out to make no choice
  */
 export function forkOf(make: () => Step, isSampled: boolean, max?: number): Step {
   if (isSampled) return placeholder(new StepOutcomes(make, max), true, false)
-  const steps = stepsOf(make, max)
+  const all = [...everyOutcome(make, max)]
+  if (all[0].choices.length === 0) return all[0].result
+  const steps = stepsOf(all)
   invariant(steps.length > 0 && steps.every(({ next }) => next !== nowhere), 'the outcomes of a fork are steps')
   const [{ silent }] = steps
   const handled = steps.some((step) => step.handled)
@@ -77,8 +80,7 @@ function placeholder(outcomes: Outcomes, handled: boolean, silent: boolean): Ste
   return new Step(nowhere, { sent, observed, observations, transitions, timers, handled, silent, outcomes })
 }
 
-function stepsOf(make: () => Step, max: number | undefined): Step[] {
-  const all = [...everyOutcome(make, max)]
+function stepsOf(all: readonly Played<Step>[]): Step[] {
   const silent = all.every(({ result }) => result.silent)
   return all.map((played) => stepOf(played, silent))
 }
@@ -105,7 +107,7 @@ class StepOutcomes implements Outcomes {
   }
 
   all(): readonly Step[] {
-    return this.#isComplete ? this.steps : stepsOf(this.make, this.max)
+    return this.#isComplete ? this.steps : stepsOf([...everyOutcome(this.make, this.max)])
   }
 
   picked(picker: Picker): Step {

@@ -38,9 +38,12 @@ export const otherChoices =
   'the same step made different choices when it ran again. A machine must depend only on its context and the event; ' +
   'look for a variable outside of the machine that its guards or actions use.'
 
+type ChoiceListener = (options: readonly unknown[], place: number) => void
+
 export class Tape implements Chooser {
   /** Largest number of choices that a run has made. */
   used = 0
+  #onChoice: ChoiceListener | undefined
   #place = 0
   #runs = 0
 
@@ -56,6 +59,12 @@ export class Tape implements Chooser {
   /** Runs one outcome of a step. If `work` runs a machine several times, it calls {@link beginRun} before each run. */
   play<T>(work: () => T): T {
     return during('chooser', this, work)
+  }
+
+  /** Reports each choice of the following runs, once it is on the tape. Only these runs count as its use. */
+  listen(onChoice: ChoiceListener): void {
+    this.#onChoice = onChoice
+    this.used = 0
   }
 
   rewind(): void {
@@ -75,19 +84,26 @@ export class Tape implements Chooser {
 
   choose(options: readonly unknown[], probability: number | undefined, isChance?: true): unknown {
     const place = this.#place++
-    this.used = Math.max(this.used, this.#place)
+    const index = this.indexAt(place, { options, probability, isChance })
+    this.#onChoice?.(options, place)
+    if (options === anyNumber) return index
+    const first = this.choices[place].options
+    // The same options in another order give the same outcomes, so a choice among them does not make the order matter.
+    return (isPermutation(options, first) ? first : options)[index]
+  }
+
+  /** The result of a choice, which is made if it is not on the tape yet. @param place number of earlier choices */
+  indexAt(place: number, { options, probability, isChance }: Omit<Choice, 'index'>): number {
+    this.used = Math.max(this.used, place + 1)
     if (place === this.choices.length && this.#runs <= 1) {
       const picked = this.picker(options, probability, place)
       // Most pickers know only lists. With their 0, a loop that waits for another number would never end.
       const index = options === anyNumber ? picked || distinctRandom(0, place) : picked
       this.choices.push({ options, index, isChance, probability })
-      return options === anyNumber ? index : options[index]
     }
     const first = this.choices[place] as Choice | undefined
     if (first?.options.length !== options.length) throw new ImpureError(otherChoices)
-    if (options === anyNumber) return first.index
-    // The same options in another order give the same outcomes, so a choice among them does not make the order matter.
-    return (isPermutation(options, first.options) ? first.options : options)[first.index]
+    return first.index
   }
 }
 

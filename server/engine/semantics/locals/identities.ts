@@ -35,11 +35,10 @@ export type Rerun = (context: object, event: object, restore: (context: object) 
 /** Placeholder for the event and the previous context of a machine's start, which has neither. */
 export const nothing = Object.freeze({})
 
-/** Alias tracking stops after this many steps, unless a step has relied on it. */
-const maxWatched = 500
-
 /** Watches the steps of one node, or of the machine of one property. */
 export class Identities {
+  /** Alias tracking stops after this many steps, unless a step has relied on it. Tests change it. */
+  static maxWatched = 500
   readonly #isConstant = (object: object): boolean => this.#constantsLike(object).length > 0
   #objectCounts = new ObjectCounts(this.#isConstant)
   #copies = new Copies(this.#isConstant)
@@ -151,7 +150,7 @@ export class Identities {
   #watch(event: object, after: object): void {
     const { values, aliases } = this
     const made = values.newObjects
-    if (!made || (!made.isNeeded && made.steps++ > maxWatched)) {
+    if (!made || (!made.isNeeded && made.steps++ > Identities.maxWatched)) {
       aliases.isComplete = false
       if (made) values.newObjects = undefined
       return

@@ -26,7 +26,7 @@ import type { LocalStep } from '../machine/localStep.js'
 import { beyondContext } from '../machine/snapshotKey.js'
 import type { Observations } from '../observers/observers.js'
 import type { Clock } from '../timers/clock.js'
-import type { ClockReading } from '../timers/timerLists.js'
+import { type ClockReading, TimerLists } from '../timers/timerLists.js'
 import { areAlike, pendingBefore, type Timer } from '../timers/timers.js'
 import { type LocalState, LocalStateTable } from './localStateTable.js'
 import { movedTo, type Node, prepareNodes } from './nodes.js'
@@ -34,6 +34,8 @@ import { OwnedNode } from './ownedNode.js'
 import { refusedAmong } from './refusedInputs.js'
 import { StepMaker } from './stepMaker.js'
 import type { Step } from './steps.js'
+import { StepsByReads } from './stepsByReads.js'
+import { mayMindProxies } from './trackedData.js'
 
 /** A computed step of a handler, or of a service of the user. */
 export interface AsyncStep {
@@ -48,6 +50,13 @@ export interface AsyncStep {
 
 const maxRepetitions = 2000
 
+/** Distinct numbers for all causes of steps. */
+const keys = {
+  ofMessage: (envelope: number): number => 3 * envelope,
+  ofTimer: (place: number): number => 3 * place + 1,
+  ofInput: (input: number): number => 3 * input + 2,
+}
+
 export class LocalStates {
   /** Empty in a simulation. */
   readonly asyncSteps: AsyncStep[] = []
@@ -58,7 +67,9 @@ export class LocalStates {
   readonly all: readonly LocalState[]
   readonly #steps: Step[] = []
   #isSimulation = false
+  #mindsProxies: boolean | undefined
   readonly #maker: StepMaker
+  readonly #byReads: StepsByReads
   /**
    * Cache of deliveries: maps a local state and an envelope to the step's index in `#steps` plus 1, or {@link ignored}.
    */
@@ -100,6 +111,7 @@ export class LocalStates {
     const timerLists = new TimerLists(values, clock, protocol.prematureTimeouts !== undefined)
     this.table = new LocalStateTable(this.nodes, values, coverage, timerLists)
     this.#maker = new StepMaker(this.table, envelopes, observations, this.runs)
+    this.#byReads = new StepsByReads(this.#maker)
     this.all = this.table.all
   }
 
@@ -148,20 +160,20 @@ export class LocalStates {
     // Estimates for JavaScript objects, in bytes.
     const steps = 60 * (this.#steps.length + this.#maker.ignored.length) + 150 * this.#listed + this.#maker.bytes
     const locals = 220 * this.all.length + this.table.timerLists.bytes
-    return this.#onMessage.bytes + steps + 400 * this.#outcomes + locals + 16 * this.values.size
+    return this.#onMessage.bytes + this.#byReads.bytes + steps + 400 * this.#outcomes + locals + 16 * this.values.size
   }
 
   /**
    * Runs a method of `StepMaker`.
+   * @param key identifies the cause among all messages, timers and inputs, if other local states may reuse the step
    * @returns its step or, if it makes choices, a placeholder for all outcomes (a fork)
    */
-  #made<C>(
-    make: (this: StepMaker, local: number, cause: C) => Step,
-    local: number,
-    cause: C,
-    maxOutcomes?: number,
-  ): Step {
-    const step = unlessChoosing(make, this.#maker, local, cause) ?? this.#fork(make, local, cause, maxOutcomes)
+  #made<C>(make: (this: StepMaker, local: number, cause: C) => Step, local: number, cause: C, key?: number): Step {
+    const step =
+      key !== undefined && this.#reusesSteps(local)
+        ? (this.#byReads.reused(local, key) ?? this.#onDrafts(make, local, cause, key))
+        : (unlessChoosing(make, this.#maker, local, cause) ?? this.#fork(make, local, cause))
+    this.#outcomes += step.outcomes?.steps.length ?? 0
     const before = make === this.#maker.initial ? undefined : this.all[local]
     const node = before?.node ?? local
     const { kind } = this.nodes[node]
@@ -178,18 +190,24 @@ export class LocalStates {
     return step
   }
 
+  #reusesSteps(local: number): boolean {
+    return !this.#isSimulation && this.#byReads.serves(local) && !(this.#mindsProxies ??= mayMindProxies(this.protocol))
+  }
+
+  #onDrafts<C>(make: (this: StepMaker, local: number, cause: C) => Step, local: number, cause: C, key: number): Step {
+    const take = (): Step => make.call(this.#maker, local, cause)
+    // A fork may run later, when the machine has begun to use ids or children.
+    const run = (): Step => (this.#reusesSteps(local) ? this.#byReads.outcome(local, key, take) : take())
+    return (this.isSampled && unlessChoosing(run, undefined, local, cause)) || forkOf(run, this.isSampled)
+  }
+
   /** Runs one outcome of a step once more, without the caches of replays. */
   #again(node: number, { choices = [] }: Step, run: () => Step): Step {
     const { substitutions } = this.nodes[node].stepper
     return this.runs.once(() => new Tape(pickerOf(), [...choices]).play(() => substitutions.runShown(run)))
   }
 
-  #fork<C>(
-    make: (this: StepMaker, local: number, cause: C) => Step,
-    local: number,
-    cause: C,
-    maxOutcomes?: number,
-  ): Step {
+  #fork<C>(make: (this: StepMaker, local: number, cause: C) => Step, local: number, cause: C): Step {
     const run = () => {
       const reads = clockReads()
       const step = make.call(this.#maker, local, cause)
@@ -197,9 +215,7 @@ export class LocalStates {
       this.dependsOnClock(reads)
       return step
     }
-    const fork = forkOf(run, this.isSampled, maxOutcomes)
-    this.#outcomes += fork.outcomes!.steps.length
-    return fork
+    return forkOf(run, this.isSampled, make === this.#maker.initial ? maxStarts : undefined)
   }
 
   /**
@@ -210,7 +226,7 @@ export class LocalStates {
    */
   initial(node: number, input = 0, clock = 0): Step {
     const start = { input, clock: { clock, turned: 0 }, durable: undefined }
-    const step = this.#made(this.#maker.initial, node, start, maxStarts)
+    const step = this.#made(this.#maker.initial, node, start)
     this.#initial[node + input * this.nodes.length] = step
     return step
   }
@@ -279,7 +295,7 @@ export class LocalStates {
     if (known === ignored) return this.#maker.ignored[local] as Step
     if (known >= 0) return this.#steps[known - 1]
     const reads = clockReads()
-    const step = this.#made(this.#maker.deliver, local, envelope)
+    const step = this.#made(this.#maker.deliver, local, envelope, keys.ofMessage(envelope))
     const dependsOnClock = this.dependsOnClock(reads)
     const { to, event } = this.envelopes.all[envelope]
     this.coverage.delivered(event.type, this.nodes[to].role, !step.isIgnored)
@@ -333,7 +349,8 @@ export class LocalStates {
     // In a simulation each timer must keep the same step object: if it makes choices, it stores the outcomes kept so
     // far.
     const stepOf = (place: number) =>
-      (this.isSampled ? this.#onTimer[local]?.[place] : undefined) ?? this.#made(this.#maker.fire, local, place)
+      (this.isSampled ? this.#onTimer[local]?.[place] : undefined) ??
+      this.#made(this.#maker.fire, local, place, keys.ofTimer(place))
     const steps = timers.map((_, place) => (this.#mayFire(local, place, onlyRipe) ? stepOf(place) : undefined))
     this.#listed += steps.length
     return steps
@@ -344,7 +361,7 @@ export class LocalStates {
     const known = this.#onTimers[local]?.[timer]
     if (known) return known
     const reads = clockReads()
-    const step = this.#onTimer[local]?.[timer] ?? this.#made(this.#maker.fire, local, timer)
+    const step = this.#onTimer[local]?.[timer] ?? this.#made(this.#maker.fire, local, timer, keys.ofTimer(timer))
     if (this.dependsOnClock(reads)) return step
     this.#onTimer[local] ??= []
     this.#onTimer[local][timer] = step
@@ -356,10 +373,12 @@ export class LocalStates {
     let steps = this.#onInputs[local]
     if (!steps) {
       const reads = clockReads()
-      steps = this.#unrefused(local, this.#acceptedInputs(local)).flatMap((input) => {
-        const step = this.onEvent(local, this.inputs[input].event)
-        return step ? [{ input, step }] : []
-      })
+      const found = []
+      for (const input of this.#unrefused(local, this.#acceptedInputs(local))) {
+        const step = this.#onAccepted(local, this.inputs[input].event, keys.ofInput(input))
+        if (step) found.push({ input, step })
+      }
+      steps = found.slice()
       if (this.dependsOnClock(reads)) return steps
       if (steps.length === 0) steps = none
       this.#listed += steps.length
@@ -393,12 +412,11 @@ export class LocalStates {
   }
 
   #unrefused(local: number, inputs: number[]): number[] {
-    if (inputs.length === 0) return inputs
+    if (inputs.length === 0 || this.#reusesSteps(local)) return inputs
     const events = inputs.map((input) => this.inputs[input].event)
     const refused = refusedAmong(this.#maker, local, events)
     const open = inputs.filter((_, at) => !refused[at])
-    // The schedule's weights are tuned to a count of steps that includes these.
-    this.runs.computed += inputs.length - open.length
+    this.runs.skip(inputs.length - open.length)
     return open
   }
 
@@ -409,7 +427,8 @@ export class LocalStates {
     const ofLocal = (this.#onInput[local] ??= [])
     if (input in ofLocal) return ofLocal[input]
     const reads = clockReads()
-    const step = this.onEvent(local, this.inputs[input].event)
+    const { event } = this.inputs[input]
+    const step = this.accepts(local, event) ? this.#onAccepted(local, event, keys.ofInput(input)) : undefined
     if (this.dependsOnClock(reads)) return step
     this.#listed++
     return (ofLocal[input] = step)
@@ -420,8 +439,11 @@ export class LocalStates {
    * because XState tries eventless transitions after every event.
    */
   onEvent(local: number, event: EventObject): Step | undefined {
-    if (!this.accepts(local, event)) return undefined
-    const step = this.#made(this.#maker.give, local, event)
+    return this.accepts(local, event) ? this.#onAccepted(local, event) : undefined
+  }
+
+  #onAccepted(local: number, event: EventObject, key?: number): Step | undefined {
+    const step = this.#made(this.#maker.give, local, event, key)
     return step.handled || !step.silent ? step : undefined
   }
 
@@ -556,5 +578,3 @@ export class LocalStates {
 /** Sentinel in the `#onMessage` cache: the local state ignores the message. */
 const ignored = 0
 const none: readonly never[] = []
-
-import { TimerLists } from '../timers/timerLists.js'

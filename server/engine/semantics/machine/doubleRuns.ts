@@ -38,6 +38,8 @@ export class DoubleRuns {
   twice = 20_000
   /** False only where no verdict rests on the steps. */
   checksIdentities = true
+  /** How many of the `computed` steps have not run, because they were known from other steps or from their guards. */
+  skipped = 0
   #repeats = true
   readonly #taken = new WeakSet<AnyTransition>()
 
@@ -95,6 +97,12 @@ export class DoubleRuns {
     workDone.localSteps++
     this.computed++
     return this.#repeats && (this.computed <= this.twice || this.computed % 16 === 0)
+  }
+
+  /** Counts steps that need not run. */
+  skip(count: number): void {
+    this.computed += count
+    this.skipped += count
   }
 
   /** May the functions of a step run more than once? Not inside {@link once}. */

@@ -23,6 +23,7 @@ import { workDone } from '../../../common/util/workDone.js'
 import { clockStart } from '../../../common/wording/times.js'
 import { type EffectRules, rulesOf } from '../../confinement/effects/effectRules.js'
 import { noteIfLate } from '../../confinement/effects/lateEvents.js'
+import { isSkipped } from '../../confinement/effects/skipped.js'
 import type { AnyTransition } from '../../confinement/effects/stateNodes.js'
 import { itemsIn, withoutItems } from '../../confinement/effects/storedItems.js'
 import { EndlessCall } from '../../confinement/endlessCalls.js'
@@ -350,6 +351,13 @@ export class LocalStepper {
     return isRefused && isPlain && !this.#idDecisions?.ids.count && this.names.areUnused
   }
 
+  /** Not if ids or children are in use, because a step then looks for them in the whole context. */
+  get mayRunOnDrafts(): boolean {
+    const { recordsAliases, needsCopies } = this.inPlace!
+    const hasIds = Boolean(this.#idDecisions?.ids.count) || this.names.prefixes.size > 0
+    return recordsAliases && !needsCopies && !hasIds && !this.#system.logics.areUsed
+  }
+
   /** @param more what the work depends on, besides the snapshot */
   #asUserCode<T>(work: () => T, snapshot: AnyMachineSnapshot | undefined, more: object): T {
     const inputs = () => [snapshot && [snapshot.value, dataIn(snapshot)], more, this.time]
@@ -542,6 +550,11 @@ export class LocalStepper {
   #end(hadTree: boolean, changes?: Changes): LocalStep {
     const step = this.#result(hadTree)
     if (!this.inPlace || !this.#isOnCopies) return step
+    const { reads } = this.inPlace
+    // The text of an error, the analysis of a skipped action, and children could all tell a draft from a copy.
+    if (reads && (step.snapshot.status === 'error' || step.observed.some(isSkipped) || this.#system.logics.areUsed))
+      reads.needsCopies = true
+    if (reads?.needsCopies) throw new Error('The step needs a real copy of its context.')
     const snapshot = withAliasing(this.inPlace, step, changes)
     if (this.inPlace.getter) this.substitutions.note({ kind: 'fixedGetters', names: [this.inPlace.getter] })
     return { ...step, snapshot }

@@ -38,7 +38,9 @@ export interface SearchObservations {
   readonly growth: number
   /** True if the search is shallow, and its state count has tripled over the second half of its levels. */
   readonly keepsWidening: boolean
-  /** True if the search has expanded three quarters of the states that it has discovered. */
+  /** The number of states that wait to be expanded. */
+  readonly queue: number
+  /** True if the search has expanded three quarters of its states, and no more wait than at the previous pause. */
   readonly nearsEnd: boolean
   /** Work so far (see `workOf`), with a discount for successors computed in the WebAssembly core. */
   readonly work: number
@@ -80,6 +82,7 @@ export function observeSearch(
   const hasDeadLetters = earlier?.hasDeadLetters || (mayRead && !isCut && nodeWithDeadLetters(search) !== undefined)
   const mayEnd = model.mailboxes.discipline === 'set' || model.clock || protocol.capacity
   const size = { states, growth: growthOf(search) }
+  const { queue } = search.schedule
   return {
     isSample: search.sampled,
     network: !grows ? 'bounded' : isCut ? 'cut' : mayEnd ? 'growing' : 'piling',
@@ -90,7 +93,9 @@ export function observeSearch(
     ...size,
     levels: levelEnds.length,
     keepsWidening: levelEnds.length <= maxShallowLevels && levelEnds.at(-1)! > 3 * levelEnds[levelEnds.length >> 1],
-    nearsEnd: 4 * search.schedule.queue < states,
+    queue,
+    // In any deep search few of the states wait, also in an infinite one. Only a shrinking queue suggests an end.
+    nearsEnd: 4 * queue < states && queue <= (earlier?.queue ?? queue),
     work: search.schedule.work ?? workOfFullSearch(search, grows || hasDeadLetters),
     isBounded:
       protocol.within !== undefined || Object.keys(protocol.timers ?? {}).length > 0 || model.premature !== undefined,
@@ -127,7 +132,7 @@ export const doMessagesGrow = ({ network }: SearchObservations): boolean =>
  * exponentially. It only selects the strategies' weights; no verdict depends on it.
  */
 export function isGrowing(profile: ModelProfile, thresholds: Attempt['thresholds']): boolean {
-  if (profile.isSample || doValuesRise(profile)) return true
+  if (profile.isSample || (doValuesRise(profile) && !profile.hasLevelledOff)) return true
   if (doMessagesGrow(profile)) return !profile.isBounded
   // The first levels grow exponentially in nearly every model, and a bound suggests that the growth will end.
   return growsExponentially(profile, thresholds) && (!profile.isBounded || profile.states > thresholds.some)

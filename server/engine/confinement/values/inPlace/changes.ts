@@ -8,6 +8,8 @@ import { getterIn } from '../losses.js'
 import { unchangedMembers } from '../memberLists.js'
 import { hasSymbolKeys, keysIn } from '../orders.js'
 import { addDeeply, forEachObjectIn, isCopiable, type Slot } from './copies.js'
+import type { Draft } from './drafts.js'
+import { shallowCopyOf, valueAt } from './places.js'
 
 /**
  * Makes exceptions: an object may be `fixed`, or count as `separate` from all others.
@@ -19,6 +21,7 @@ export type Treatment = (object: object, top: Slot, isCopy: boolean) => 'fixed' 
 interface Entry {
   /** `undefined` if the step has made the object. */
   readonly original: object | undefined
+  readonly draft: Draft | undefined
   isVisited: boolean
   isUnchanged: boolean
 }
@@ -36,8 +39,8 @@ export class Changes {
   #top: Slot = 0
 
   /** Call this before the step, for each object that it gets. */
-  noteCopy(copy: object, original: object): void {
-    this.#entries.set(copy, { original, isVisited: false, isUnchanged: false })
+  noteCopy(copy: object, original: object, draft?: Draft): void {
+    this.#entries.set(copy, { original, draft, isVisited: false, isUnchanged: false })
   }
 
   has(object: object): boolean {
@@ -47,7 +50,18 @@ export class Changes {
   /** The object that a copy was made from, if {@link findIn} has found the two equal. */
   originalOf(copy: object): object | undefined {
     const entry = this.#entries.get(copy)
+    entry?.draft?.readWhole()
     return entry?.isUnchanged ? entry.original : undefined
+  }
+
+  /** What a draft stands for, with the parts that the step has not used. It is good only for interning. */
+  contentsOf<T>(value: T): T {
+    const { draft, isUnchanged } = (typeof value === 'object' && this.#entries.get(value as object)) || {}
+    if (!draft) return value
+    if (isUnchanged || draft.copy) return (isUnchanged ? draft.original : draft.copy) as T
+    const contents = shallowCopyOf(draft.original)
+    for (const [key, part] of draft.parts!) contents[key] = this.contentsOf(part)
+    return contents as T
   }
 
   /** Call this once, after the step. */
@@ -65,16 +79,27 @@ export class Changes {
     if (typeof value !== 'object' || value === null) return value
     let entry = this.#entries.get(value)
     if (entry?.isVisited) this.shared.add(value)
-    else if (entry || isCopiable(value)) {
+    else if (entry?.draft) {
+      entry.isVisited = true
+      entry.isUnchanged = this.#visitDraft(entry.draft)
+    } else if (entry || isCopiable(value)) {
       const treatment = this.#treatmentOf(value, this.#top, entry !== undefined)
       if (treatment) this.getter ??= getterIn(value)
       if (treatment === 'separate') return value
-      if (!entry) this.#entries.set(value, (entry = { original: undefined, isVisited: true, isUnchanged: false }))
+      entry ??= { original: undefined, draft: undefined, isVisited: true, isUnchanged: false }
+      if (!entry.original) this.#entries.set(value, entry)
       entry.isVisited = true
       if (treatment === 'fixed') addDeeply(this.fixed, value)
       else entry.isUnchanged = this.#visitParts(value, entry.original)
     }
     return entry?.isUnchanged ? entry.original : value
+  }
+
+  #visitDraft({ original, parts, copy }: Draft): boolean {
+    if (copy) return this.#visitParts(copy, original)
+    let isSame = true
+    for (const [key, part] of parts ?? []) isSame = Object.is(this.#restored(part), valueAt(original, key)) && isSame
+    return isSame
   }
 
   /** @returns whether the object equals its original, in all that interning would keep or refuse */

@@ -6,6 +6,7 @@
  * on the frozen context. Steps run on copies from then on, but whatever may be an alias stays frozen.
  */
 import type { AnyStateMachine } from 'xstate'
+import { withCleanup } from '../../../../../protocols/model/cleanups.js'
 import { visitReached } from '../../../code/graph/graph.js'
 import { isBuiltIn, isBytes, isReadOnly } from '../../../code/objects.js'
 import { ingredientsOf } from '../../effects/sharedState.js'
@@ -18,7 +19,9 @@ import { running } from '../running.js'
 import { type Aliasing, aliasedCopyOf, aliasingOf } from './aliasing.js'
 import { Changes, type Treatment } from './changes.js'
 import { addDeeply, faithfulCopyOf } from './copies.js'
+import { Draft, type Reads } from './drafts.js'
 import { Likenesses } from './likenesses.js'
+import { isContainer } from './places.js'
 import { lend, refusals } from './traps.js'
 import { guardsChangeInPlace } from './writers.js'
 
@@ -35,6 +38,10 @@ export class InPlace {
   getter: string | undefined
   /** What the latest step has done with its copies. */
   latest: Changes | undefined
+  /** Set inside {@link onDrafts}. */
+  reads: Reads | undefined
+  /** True once a step could not run on drafts. */
+  needsCopies = false
   #latestRun = 0
   /** For each object, the run that first put it into a state. */
   readonly #runs = new WeakMap<object, number>()
@@ -99,6 +106,26 @@ export class InPlace {
     const likenesses = new Likenesses()
     this.#isChanged = () => likenesses.of(copy) !== likenesses.of(fresh)
     return copy
+  }
+
+  /** Lets a step from the context of `reads` run on drafts. */
+  onDrafts<T>(reads: Reads, step: () => T): T {
+    const { hasProxies } = running
+    this.reads = reads
+    running.hasProxies = true
+    return withCleanup(step, () => {
+      this.reads = undefined
+      running.hasProxies = hasProxies
+    })
+  }
+
+  /** `undefined` if the step needs a copy of the context. */
+  draftOf(context: object, changes: Changes): object | undefined {
+    const { reads } = this
+    if (reads?.context !== context) return undefined
+    if (isContainer(context)) return new Draft(context, reads.root, reads, changes).proxy
+    reads.add(reads.root.whole)
+    return undefined
   }
 
   /** A copy of a node's data, aliased as it would be in XState. @param changes is told of each copy */
