@@ -75,8 +75,10 @@ export class IdentityChecks {
     const { all } = this.table
     if (this.table.values.lasting && this.#needsInspector(event, source)) this.table.values.lasting = undefined
     const { node } = all[before]
+    const isExact = this.#hadTrueIdentities(node)
+    if (isExact && !this.table.nodes[node].aliases.isComplete) return
     const mayDepend = this.#byNode[node].note(heldBy(all[before]), event, heldBy(all[step.next]))
-    if (mayDepend && !this.#hadTrueIdentities(node)) this.#verify(before, event, source, step)
+    if (mayDepend && !isExact) this.#verify(before, event, source, step)
   }
 
   /** Has the node's latest step run on nothing but copies with their recorded aliases? */
