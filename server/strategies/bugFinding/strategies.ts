@@ -35,8 +35,8 @@ const deviationNotes = [
 /** The total work, in portions, that a bug search may reach after the full search hits a limit; more for a fix. */
 const portionsAfterLimit = { usual: 5, ofFix: 200 }
 
-/** If the first random search alone hits the state limit, each other search gets this much work per stored state. */
-const workPerRandomState = 10
+/** The work that a bug search gets per state, where a limit on states stands for a limit on time. */
+const workPerState = 10
 
 /** Once the full search is `levels` deep, it covers runs of usual length, so bug finding stops after `portions`. */
 const deepSearch = { levels: 1000, portions: 32 }
@@ -89,7 +89,7 @@ abstract class BugSearch extends Strategy {
     const isOneRun = states < 2 * levels && propertiesOf(protocol).every(([, { decidedBy }]) => decidedBy !== 'path')
     const isSpent = levels > deepSearch.levels && (isOneRun || this.work >= deepSearch.portions * thresholds.portion)
     // Wait until the full search is past its initial states, because each bug search has to recompute them.
-    const isUseful = (isSample || levels > 1) && !isSpent
+    const isUseful = (isSample || levels > 1) && !isSpent && this.work < this.#maxWork
     if (this.isUrgent || !hasTinyStateLimit(this.attempt))
       return (isUseful || this.isUrgent) && awaits(this.#checkableProperties)
     // Whatever its limit, the full search cannot close a loop that leaves more messages or larger values behind.
@@ -97,6 +97,12 @@ abstract class BugSearch extends Strategy {
     const isLiveness = (name: string) => traitsOf(protocol.properties[name].kind).decidedBy === 'path'
     const isBrief = this.work < portionsAfterLimit.usual * thresholds.portion
     return isUseful && missesLoops && isBrief && awaits(this.#checkableProperties.filter(isLiveness))
+  }
+
+  /** A tool that runs many checks limits each by its states, and needs no coverage from runs that find nothing. */
+  get #maxWork(): number {
+    const { untilViolation, order, states } = this.attempt.options
+    return untilViolation && order !== 'hunt' && states ? workPerState * states : Number.POSITIVE_INFINITY
   }
 
   /** The properties that a single run can violate or witness; liveness properties only if this search finds loops. */
@@ -148,9 +154,7 @@ abstract class BugSearch extends Strategy {
     const isOpen = (name: string) => properties[name]?.verdict === 'unknown' && !this.#hasRunFor(name)
     const isWanted = () =>
       this.#checkableProperties.some((name) => isOpen(name) && awaitedNames(this.attempt.protocol).includes(name))
-    const usualWork = isRandomOnly
-      ? workPerRandomState * statistics.distinct
-      : portionsAfterLimit.usual * thresholds.portion
+    const usualWork = isRandomOnly ? workPerState * statistics.distinct : portionsAfterLimit.usual * thresholds.portion
     return { maxWork: checksFix ? portionsAfterLimit.ofFix * thresholds.portion : usualWork, isOpen, isWanted }
   }
 

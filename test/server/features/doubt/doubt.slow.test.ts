@@ -6,7 +6,7 @@ import { type AnyStateMachine, and, assign, createMachine, or, raise } from 'xst
 import { type Protocol, protocol, send, sync, synchronous } from '../../../../protocols/model/index.js'
 import type { DoubtReport } from '../../../../server/common/report/doubt.js'
 import { textOfReport } from '../../../../server/common/text/index.js'
-import { check } from '../../../../server/engine/checker/index.js'
+import { check, checkWith } from '../../../../server/engine/checker/index.js'
 import { mayReach } from '../../../../server/engine/code/graph/graph.js'
 import { doubt } from '../../../../server/features/doubt/doubt.js'
 import { Examiner } from '../../../../server/features/doubt/examiner.js'
@@ -188,6 +188,20 @@ longTest('a fault that the declared ones bury in states is found alone, with the
   const lossy = pings.with({ network: { loss: 'unbounded' } })
   const { faults } = await doubt(lossy, { threads: 1, states: 300, wider: false })
   assert.equal(faults.find(({ name }) => name === 'one duplicated message')!.outcome, 'breaks')
+})
+
+test('the limit on states also limits the random runs of a mutant without end', async () => {
+  const pinger = createMachine({
+    initial: 'on',
+    states: { on: { after: { 10: { target: 'on', reenter: true } }, entry: send('tank1', { type: 'add' }) } },
+  })
+  const endless = tankOf(machineOf({ actions: 'increment' }), 0).with({
+    nodes: { pinger: { machine: pinger } },
+    properties: ({ always }) => ({ fits: always(({ tank }) => tank[0].context.n >= 0) }),
+  })
+  const runsOf = async (untilViolation: boolean) =>
+    (await checkWith({ untilViolation }, endless, { states: 11_000, threads: 1 })).established!.randomRuns
+  assert.ok(2 * (await runsOf(true)) < (await runsOf(false)))
 })
 
 test('a sync() and a durable key are left out, and one run kills both', async () => {
