@@ -4,7 +4,7 @@ import type { Protocol } from '../../../protocols/model/index.js'
 import type { Channel, Handler } from '../../common/threads/channel.js'
 import type { Pool } from '../../common/threads/pool.js'
 import { now, pause } from '../../engine/confinement/index.js'
-import { defaultMemory } from '../../engine/search/index.js'
+import { defaultMemory, Stopwatch } from '../../engine/search/index.js'
 import { Examiner, outOfTime, type Result, type Task, threadLost } from './examiner.js'
 import type { DoubtOptions } from './options.js'
 
@@ -21,7 +21,9 @@ export type Examine = (task: Task) => Promise<Result>
 export type Job = (examine: Examine) => Promise<void>
 
 /** A doubt that ends sooner gains nothing from threads, which must load the protocol first. */
-const worthThreadsMs = 2000
+const worthThreadsSeconds = 2
+/** Nor do they help with jobs that this thread would finish while they start. */
+const threadStartSeconds = 1
 
 interface Member {
   readonly examine: Examine
@@ -40,7 +42,7 @@ function memberOf(thread: Channel<Task, Result>): Member {
 
 export class Team {
   readonly #members: Member[]
-  readonly #started = now()
+  readonly #stopwatch = new Stopwatch()
   readonly #size: number
   #hasHelpers = false
   readonly counts = { checks: 1, distinct: 0, replayed: 0, isCut: false }
@@ -59,13 +61,16 @@ export class Team {
   /** Runs the jobs in their order, one for each thread at a time. */
   async run(jobs: readonly Job[]): Promise<void> {
     const busy = new Map<object, Promise<unknown>>()
-    for (const job of jobs) {
+    for (const [index, job] of jobs.entries()) {
       await pause()
-      this.#recruit()
       const idle = () => this.#members.findLast((each) => !busy.has(each) && !each.thread?.isClosed)
       while (!idle()) await Promise.race(busy.values())
       const member = idle()!
-      const done = job((task) => this.#examine(member, task)).then(() => busy.delete(member))
+      const examine: Examine = (task) => {
+        this.#recruit(jobs.length - index - 1)
+        return this.#examine(member, task)
+      }
+      const done = job(examine).then(() => busy.delete(member))
       // A failed job stays in `busy`, where the next wait finds it.
       done.catch(() => {})
       busy.set(member, done)
@@ -77,8 +82,12 @@ export class Team {
     return this.options.signal?.aborted ? 0 : (this.deadline - now()) / 1000
   }
 
-  #recruit(): void {
-    if (this.#hasHelpers || this.#size === 1 || this.#secondsLeft <= 0 || now() < this.#started + worthThreadsMs) return
+  /** @param waiting number of jobs that no thread has taken yet */
+  #recruit(waiting: number): void {
+    if (this.#hasHelpers || this.#size === 1 || this.#secondsLeft <= 0) return
+    // CPU time, because a busy host has no processor to spare.
+    const spent = this.#stopwatch.countedFor({})
+    if (spent < worthThreadsSeconds || (waiting * spent) / this.counts.checks < threadStartSeconds) return
     this.#hasHelpers = true
     // The others do the work of a thread that cannot start.
     for (const helper of this.pool!.start(this.#size - 1))
@@ -93,7 +102,7 @@ export class Team {
     const { memory = defaultMemory, threads, reductions } = this.options
     const left = this.#secondsLeft
     // No single search may use up the time of all others.
-    const seconds = Math.min(left, task.options.seconds ?? left, (this.deadline - this.#started) / 4000)
+    const seconds = Math.min(left, task.options.seconds ?? left, (this.deadline - this.#stopwatch.startedAtMs) / 4000)
     const shares = { memory: memory / this.#size, threads: this.#size > 1 ? 1 : threads }
     const options = {
       ...task.options,
