@@ -27,7 +27,7 @@ export function coverageAudit(protocol: Protocol, isRead: boolean): Audit {
       const missing = new MissingNames(model, isOwn ? slips : new Slips(model.protocol))
       const notes = readCoverage(finished, missing)
       return {
-        ...notes,
+        ...(isRead && notes),
         annotate(report) {
           for (const [name, property] of isOwn ? propertiesOf(model.protocol) : [])
             if (report.properties[name].verdict === 'unknown' && unread.delete(name)) missing.of(name, property)

@@ -10,7 +10,7 @@ import { unlessThrown } from '../../common/util/errors.js'
 import type { JsonValue } from '../../common/util/json.js'
 import { toJson } from '../../common/util/json.js'
 import { type CheckOptions, checkWith } from '../../engine/checker/index.js'
-import { ImpureError, inTask, now, pure, tryBriefly } from '../../engine/confinement/index.js'
+import { holdingPatches, ImpureError, inTask, now, pure, tryBriefly } from '../../engine/confinement/index.js'
 import { Followed, hiddenStepsOf } from '../../engine/following/index.js'
 import { Model, showsBug } from '../../engine/semantics/index.js'
 import { Leash } from './code/leash.js'
@@ -146,20 +146,16 @@ export class Examiner {
         : machines === 'probed'
           ? mutator.probed(original, infected, tick)
           : mutator.mutated(original, mutant, tick)
-    const property = await inTask(() => replayed(protocol, options.only, runs))
+    const property = await replayed(protocol, options.only, runs)
     if (property !== undefined) return { outcome: 'violated', property, text: `"${property}" is violated.` }
     // The leash is not in classes, packages or the original machines, which may rely on the declared faults.
-    const { trace, ...result } = resultOf(
-      await checkWith({ untilViolation: true, isSpeculative: true }, protocol, {
-        ...options,
-        ...this.watching,
-      }),
-    )
+    const helpers = { untilViolation: true, isSpeculative: true, isUnseen: machines !== undefined }
+    const { trace, ...result } = resultOf(await checkWith(helpers, protocol, { ...options, ...this.watching }))
     const variant = varied?.kind === 'fault' && { variant: toJson(varied.changes) }
     if (!mutant) return { ...result, trace: trace && { ...trace, ...variant }, infected }
     const run = trace && runOf(trace)
     // The search of the original may have ended before it reached this run.
-    if (run && variation !== undefined && (await inTask(() => replayed(original, options.only, [run]))) !== undefined)
+    if (run && variation !== undefined && (await replayed(original, options.only, [run])) !== undefined)
       return { outcome: 'undecided', text: 'The original fails, too.', distinct: result.distinct }
     return { ...result, run }
   }
@@ -167,10 +163,13 @@ export class Examiner {
 
 const isRefusal = (error: unknown): boolean => error instanceof ProtocolError || error instanceof ImpureError
 
-function replayed(protocol: Protocol, names: readonly string[], runs: NonNullable<Task['runs']>): string | undefined {
+async function replayed(protocol: Protocol, names: readonly string[], runs: NonNullable<Task['runs']>) {
   if (runs.length === 0 || protocol.growing) return undefined
   // An error may lie beyond the bound, so the search decides.
-  return unlessThrown(() => tryBriefly(() => firstViolated(protocol, names, runs)), ProtocolError, ImpureError)
+  const replay = () =>
+    unlessThrown(() => tryBriefly(() => firstViolated(protocol, names, runs)), ProtocolError, ImpureError)
+  // As in a check, the analyses then share what they read of the code.
+  return holdingPatches(() => inTask(replay))
 }
 
 function resultOf(report: CheckReport): Result {

@@ -14,10 +14,10 @@ import {
   sourceOf,
   syntaxOf,
 } from '../../../engine/code/functions.js'
-import { closureOf, scopeWith, urlOf } from '../../../engine/code/inspector.js'
+import { closureOf, isOurBundle, scopeWith, urlOf } from '../../../engine/code/inspector.js'
 import { kindOf } from '../../../engine/code/nodeKind.js'
-import { exportOf, isActorLogic, isMachine, isModule } from '../../../engine/code/objects.js'
-import { positionIn, type ScriptPosition, stackAt } from '../../../engine/code/scripts.js'
+import { exportOf, isActorLogic, isMachine, isModule, isOfXState, xstateMembers } from '../../../engine/code/objects.js'
+import { cellScripts, positionIn, type ScriptPosition, stackAt } from '../../../engine/code/scripts.js'
 import { type AnyNode, descendantsOf, type FunctionNode, memberOf, targetsOf } from '../../../engine/code/syntax.js'
 import { type Follow, walk } from '../../../engine/code/walk.js'
 import { placeOf } from '../../../engine/traces/index.js'
@@ -98,7 +98,8 @@ export class CodeGraph {
     if (isFunction(value) && !this.#readFunction(value, part, add)) return
     if (value instanceof Map || value instanceof WeakMap) this.copied.add(value)
     if (value instanceof Map) for (const [key, item] of value) add(typeof key === 'string' ? key : '', item)
-    for (const key of Object.keys(value)) add(key, Object.getOwnPropertyDescriptor(value, key)!.value)
+    for (const key of Object.keys(value))
+      if (!(xstateMembers.has(key) && isOfXState(value))) add(key, Object.getOwnPropertyDescriptor(value, key)!.value)
   }
 
   /** @returns false if the function cannot be compiled outside its enclosing scope */
@@ -110,8 +111,8 @@ export class CodeGraph {
     if (all.some(({ type }) => /^(Super|PrivateIdentifier|MetaProperty)$/.test(type))) return false
     if (node.type === 'ArrowFunctionExpression' && all.some(({ type }) => type === 'ThisExpression')) return false
     const { scopes } = closureOf(value)
-    const position = positionIn(value)
-    const isOwn = isAuthors(position)
+    const position = isOfXState(value) || scopes.some(isOurBundle) ? undefined : authorsPositionOf(value)
+    const isOwn = position !== undefined
     const variables = new Map<string, unknown>()
     const references = referencesOf(value).filter(({ name }) => name !== node.id?.name && name !== 'arguments')
     for (const name of new Set(references.map(({ name }) => name))) {
@@ -120,7 +121,7 @@ export class CodeGraph {
       const found = scope[name]
       variables.set(name, found)
       // A library holds the author's functions in its closures, never at its top level.
-      if (!isOwn && (scope === scopes.at(-1) || 'scopeOfThisProgram' in scope)) continue
+      if (!isOwn && (scope === scopes.at(-1) || isOurBundle(scope))) continue
       const child = add(`$${name}`, found)
       if (!child || !isOwn) continue
       if (typeof found === 'function' || !isModule(name, found)) continue
@@ -131,7 +132,7 @@ export class CodeGraph {
       }
     }
     const text = node.start === 1 ? `(${source})` : `({${source}})`
-    part.code = { value, text, node, variables, position: isOwn ? position : undefined }
+    part.code = { value, text, node, variables, position }
     if (isOwn) this.copied.add(value)
     return true
   }
@@ -203,8 +204,15 @@ export const placeAt = (position: ScriptPosition): Place => placeOf(stackAt(posi
 /** URL of our bundle, or of the library's folder if it is not bundled. */
 let library: string | undefined
 
-function isAuthors(position: ScriptPosition): boolean {
+function isOfLibrary(url: string): boolean {
   library ??= urlOf(closureOf(protocol).script!).replace(/(?<=\/model\/)protocol\.js$/, '')
-  const ours = ['model', 'library/async', 'library/stores'].map((folder) => library!.replace(/model(?=\/$)/, folder))
-  return position.url !== '' && !ours.some((url) => position.url.startsWith(url)) && placeAt(position) !== undefined
+  const folders = ['model', 'library/async', 'library/stores']
+  return folders.some((folder) => url.startsWith(library!.replace(/model(?=\/$)/, folder)))
+}
+
+/** Only a script that is no cell needs the list of all scripts, which takes a tenth of a second. */
+function authorsPositionOf(value: AnyFunction): ScriptPosition | undefined {
+  const position = positionIn(value)
+  const { url } = position
+  return url !== '' && (cellScripts.has(url) || !isOfLibrary(url)) && placeAt(position) ? position : undefined
 }

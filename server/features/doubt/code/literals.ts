@@ -56,7 +56,7 @@ export class Literals {
   #in({ script, url }: ScriptPosition): readonly Written[] {
     const known = this.#byScript.get(script)
     if (known) return known
-    const source = authorsCode.get(script) ?? sourceOfScript(script) ?? ''
+    const source = authorsCode.get(url) ?? sourceOfScript(script) ?? ''
     const found: Written[] = []
     const add = (node: AnyNode, path: readonly string[]) => {
       const position = () => after({ script, url, line: 0, column: 0 }, source.slice(0, node.start))

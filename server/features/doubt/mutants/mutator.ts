@@ -5,7 +5,7 @@ import type { Protocol } from '../../../../protocols/model/index.js'
 import { withActions } from '../../../../protocols/model/roles/actionNames.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import type { AnyNode } from '../../../engine/code/syntax.js'
-import { type Changes, copyOf, opaque, type Rewrite } from '../code/copy.js'
+import { type Changes, copyOf, opaque, type Rewrite, unread } from '../code/copy.js'
 import { CodeGraph } from '../code/graph.js'
 import { allows } from '../variations.js'
 import { operators } from './comparisons.js'
@@ -68,7 +68,7 @@ export class Mutator {
     const config: Changes['config'] = (machine, own) => {
       if (!mutant || !('machine' in mutant) || mutant.machine !== machine) return own
       const { forced, path } = mutant
-      if (mutant.kind === 'guard') return replaced(own, path, () => () => forced) as object
+      if (mutant.kind === 'guard') return replaced(own, path, () => unread(() => forced)) as object
       // `effects` names inline actions by their kind and number, so an empty one of the same kind takes the place.
       let empty: unknown
       const changed = replaced(own, path, (old: unknown) => {
@@ -134,9 +134,11 @@ export class Mutator {
       sites
         .filter((site) => site.machine === machine)
         .reduce((all, { index, path, kind, forced }) => {
-          const noting = assign(() => note(index) ?? {})
+          const noting = assign(unread(() => note(index) ?? {}))
           const probing = (old: never) =>
-            kind === 'guard' ? (forced ? or : and)([old, () => note(index) ?? !forced]) : [named('probe', noting), old]
+            kind === 'guard'
+              ? (forced ? or : and)([old, unread(() => note(index) ?? !forced)])
+              : [named('probe', noting), old]
           return replaced(all, path, probing) as typeof own
         }, own)
     return this.#with(protocol, { rewrites, config, probe, tick })
