@@ -9,7 +9,7 @@ export {
   withBoundOnChildren,
   withImpliedProperty,
 } from './implied.js'
-export { codeOf, Judge } from './judge.js'
+export { codeOf, Judge, type StateTest } from './judge.js'
 export { awaitsAtStart, type Finding, JudgedStates, prefixRunsByEnd, type ReplayableStates } from './judgedStates.js'
 export {
   brokenText,
@@ -23,6 +23,7 @@ export {
 } from './known.js'
 export { hasWrongValues, seesLivingKeys, withLivingKeys } from './livingKeys.js'
 export { noConfiguration, noValue, StatePredicate, StateValue, StepPredicate, type StepRule } from './predicates.js'
+export { messageReads, messageReadsOf, type PredicateArguments, type PredicateReads, Projection } from './projection.js'
 export { raisedBy, sentBy } from './raised.js'
 export { RefinementJudge } from './refinements.js'
 export { awaitsOnlyExpiries, hasOnlyExpiries, hasSetExpiry } from './runEnds.js'

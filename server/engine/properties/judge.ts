@@ -25,10 +25,16 @@ import { hasWrongValues } from './livingKeys.js'
 import { Known, StatePredicate, StateValue, StepPredicate, type StepRule } from './predicates.js'
 import { RefinementJudge } from './refinements.js'
 
+/** A state passes unless the predicate has the decisive value. */
+export interface StateTest {
+  readonly predicate: StatePredicate
+  readonly decisive: boolean
+}
+
 /** Properties, by what decides them. */
 interface Properties {
   /** Properties that one state can decide: by falsifying an invariant, or by satisfying a `reachable` goal. */
-  readonly ofStates: { name: string; predicate: StatePredicate; decisive: boolean }[]
+  readonly ofStates: (StateTest & { name: string })[]
   readonly steps: StepPredicate[]
   /** Properties about stuck states. `allowed` is `undefined` if no state may be stuck. */
   readonly stuck: { name: string; allowed: StatePredicate | undefined }[]
@@ -48,6 +54,8 @@ export class Judge {
   /** By configuration: 1 if no observer of an undecided property reports a violation there. */
   #sound = new Uint8Array(1024)
   readonly #within: StatePredicate | undefined
+  /** `within` as a test, if there is one. */
+  readonly bounds: readonly StateTest[]
   /**
    * Cache of judged transitions: pairs of configuration and action + 1. Zero means empty, so it needs no
    * initialisation.
@@ -94,6 +102,7 @@ export class Judge {
     observed.push(...model.observers.all.map(({ property }, observer) => ({ name: property, observer })))
     this.#memory = new Int32Array(this.judgesSteps ? 2 * stepCacheEntries.first : 0)
     this.#within = within && new StatePredicate('within', this.#views, within as (state: never) => boolean)
+    this.bounds = this.#within ? [{ predicate: this.#within, decisive: false }] : []
     this.#awaited = awaitedNames(model.protocol)
     this.#undecided = this.#awaited.length
   }
@@ -120,6 +129,11 @@ export class Judge {
   /** True while an invariant or a `reachable` goal is undecided. */
   get judgesNodes(): boolean {
     return this.#open.ofStates.length > 0
+  }
+
+  /** The undecided invariants and `reachable` goals. */
+  get openTests(): readonly StateTest[] {
+    return this.#open.ofStates
   }
 
   /** Are the states with this configuration inside the model (`within`)? `undefined` if this depends on the network. */
@@ -149,6 +163,11 @@ export class Judge {
   knowsState(configuration: number): boolean {
     for (const { predicate, decisive } of this.#open.ofStates)
       if (predicate.knownValue(configuration) !== !decisive) return false
+    return this.knowsObservers(configuration)
+  }
+
+  /** Is it already known that no observer reports a violation in this configuration? */
+  knowsObservers(configuration: number): boolean {
     return this.#open.observed.length === 0 || this.#sound[configuration] === 1
   }
 

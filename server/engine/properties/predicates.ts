@@ -1,10 +1,11 @@
-/** Predicates of properties. A predicate that does not look at the network runs once for each configuration. */
+/** Predicates of properties. One that does not look at the network runs at most once for each configuration. */
 import type { Action } from '../../../protocols/model/index.js'
 import { finished, truthOf } from '../../../protocols/model/results.js'
 import { getOrMake } from '../../common/util/collections.js'
 import { evaluate, NotPlainError } from '../confinement/index.js'
 import { grown } from '../interning/index.js'
 import { continuesStep, StateFunction, type StateVectors, type Views } from '../semantics/index.js'
+import { ValuesByFacts } from './valuesByFacts.js'
 
 /** Known value of a predicate in a configuration. */
 export const Known = { nothing: 0, true: 1, false: 2, dependsOnNetwork: 3 } as const
@@ -13,6 +14,7 @@ export const Known = { nothing: 0, true: 1, false: 2, dependsOnNetwork: 3 } as c
 export class StatePredicate {
   #known = new Uint8Array(1024)
   readonly #function: StateFunction<boolean>
+  readonly byFacts: ValuesByFacts
 
   constructor(
     readonly name: string,
@@ -20,6 +22,7 @@ export class StatePredicate {
     readonly predicate: (state: never) => boolean,
   ) {
     this.#function = new StateFunction(views, predicate, truthOf)
+    this.byFacts = new ValuesByFacts(name, this.#function, (locals, network) => this.computedAt(locals, network))
   }
 
   known(configuration: number): number {
@@ -49,7 +52,7 @@ export class StatePredicate {
     const known = this.#known[configuration]
     if (known === Known.true) return true
     if (known === Known.false) return false
-    const value = this.computedAt(locals, network)
+    const value = this.byFacts.at(locals, network)
     this.#known[configuration] = this.views.networkRead ? Known.dependsOnNetwork : value ? Known.true : Known.false
     return value
   }

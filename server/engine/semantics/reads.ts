@@ -102,6 +102,10 @@ export class NodeFact {
     return `${this.kind} ${this.name}`
   }
 
+  get isOfContext(): boolean {
+    return this.kind === 'key' || this === wholeContext
+  }
+
   /** A fact that determines this one and runs no guard, so that it can be read in any state and renaming. */
   get withoutGuards(): NodeFact {
     return this.kind === 'can' ? wholeNode : this
@@ -155,6 +159,10 @@ const isMethod = (key: unknown): key is Method => key === 'matches' || key === '
 
 const methodFact = (method: Method, argument: unknown): NodeFact =>
   new NodeFact(method, argument, (node) => node[method](argument as never))
+
+/** A fact that may be stored: the predicate may later change the object that it has passed to a method. */
+const withCopiedArgument = (fact: NodeFact): NodeFact =>
+  isMethod(fact.kind) && typeof fact.argument === 'object' ? methodFact(fact.kind, JSON.parse(fact.name)) : fact
 
 /** View of a node that gets all its facts from `answer`, which may record or replace them. */
 export function routeNode(node: Node, answer: (fact: NodeFact) => unknown, onInspect?: () => unknown): Node {
@@ -257,7 +265,7 @@ export class FactViews extends Views {
     const namesakes = this.#facts.get(fact.name) ?? []
     let known = namesakes.find((each) => each.role === role && each.fact.kind === fact.kind)
     if (!known) {
-      known = { role, fact }
+      known = { role, fact: withCopiedArgument(fact) }
       this.#facts.set(fact.name, [...namesakes, known])
     }
     this.read.add(known)
@@ -333,8 +341,7 @@ export class KnownFacts {
       // An argument that the real method refuses must fail here, and not become known.
       const result = node[method](argument as never)
       if (method === 'can') return result
-      // The predicate may change its object later.
-      const fact = methodFact(method, typeof argument === 'object' ? JSON.parse(JSON.stringify(argument)) : argument)
+      const fact = withCopiedArgument(methodFact(method, argument))
       known.set(name, fact)
       this.report(fact)
       return result

@@ -76,9 +76,14 @@ export class StateFunction<Outcome> {
     if (!isSerial) this.#idDecisions = new IdDecisions(coverage.otherIds, () => coverage.substitutionsOfCondition())
   }
 
+  /** True while the function also runs with other ids, which may be anywhere in a state. */
+  get triesOtherIds(): boolean {
+    return this.#idProbe !== undefined || this.#idDecisions?.areSought === true
+  }
+
   /** Evaluates the function in one state. */
   at(locals: Int32Array, network: Int32Array): Outcome {
-    if (this.#isHarmless && !this.#idProbe && !this.#idDecisions?.areSought)
+    if (this.#isHarmless && !this.triesOtherIds)
       return this.outcomeOf(this.run(this.views.of(locals, network) as never))
     return this.over([[locals, network]])
   }

@@ -3,6 +3,7 @@
 import type { MacroStepCallbacks } from '../../engine/search/core/coreJudging.js'
 import { field } from '../../engine/search/core/coreMemory.js'
 import type { CoreStore } from '../../engine/search/core/coreStore.js'
+import type { Classes } from '../../engine/search/core/projectionSet.js'
 import {
   ActionKind,
   type CodedAction,
@@ -26,11 +27,8 @@ export class MacroStepTables implements MacroStepCallbacks {
   size = 0
   /** The address of a memo table for each kind of request. */
   readonly #memoTables: readonly number[]
-  readonly #projectionMemoAddress: number
-  /** By node, a map from the id of each projection (what predicates read of a local state) to its id in the core. */
-  readonly #projectionNumbers: readonly Map<number, number>[]
+  readonly #classes: Classes
   readonly #shownState: VectorPair
-  #hasHarmlessStateTable = false
 
   constructor(
     readonly knowledge: LocalKnowledge,
@@ -39,13 +37,14 @@ export class MacroStepTables implements MacroStepCallbacks {
   ) {
     const { memory, moves } = store
     this.#memoTables = Object.values(coreRequest).map(() => memory.createMemo())
-    this.#projectionMemoAddress = memory.createMemo()
-    this.#projectionNumbers = knowledge.model.nodes.map(() => new Map())
+    this.#classes = {
+      components: [...knowledge.model.nodes.keys()],
+      classOf: (_, local) => knowledge.projections.of(local),
+    }
     this.#shownState = copyOf(moves.successors)
     const block = memory.allocateWords(this.#memoTables.length)
     memory.write(block, this.#memoTables)
     memory.set(field.macroSteps, block)
-    memory.set(field.projections, this.#projectionMemoAddress)
   }
 
   fill(what: number, node: number, operand: number): number {
@@ -78,24 +77,8 @@ export class MacroStepTables implements MacroStepCallbacks {
     return { configuration: this.store.configurations.intern(locals), locals, network }
   }
 
-  addHarmless(configuration: number, locals: Int32Array): void {
-    const { memory, components } = this.store
-    const { projections, reads } = this.knowledge
-    if (!reads.noteState(locals)) return
-    if (!this.#hasHarmlessStateTable) {
-      const nodes = memory.allocateWords(components.nodes)
-      memory.write(nodes, [...this.#projectionNumbers.keys()])
-      memory.core.beginHarmless(nodes, components.nodes)
-      this.#hasHarmlessStateTable = true
-    }
-    for (const [node, numbers] of this.#projectionNumbers.entries()) {
-      const projection = projections.of(locals[node])
-      const local = components.number(node, locals[node])
-      if (!numbers.has(projection)) numbers.set(projection, numbers.size + 1)
-      if (memory.core.memoGet(this.#projectionMemoAddress, node, local, 0) === 0)
-        memory.memoSet(this.#projectionMemoAddress, node, local, 0, numbers.get(projection)!)
-    }
-    memory.core.markHarmless(configuration)
+  classesFor(locals: Int32Array): Classes | undefined {
+    return this.knowledge.reads.noteState(locals) ? this.#classes : undefined
   }
 
   /** Stores a node's macro steps in the core, in a decision tree that branches on which sent messages are dead. */

@@ -23,6 +23,7 @@ import { liveRuns } from './planted/liveRuns.mjs'
 import { lostMessages } from './planted/lostMessages.mjs'
 import { oracles } from './planted/oracles.mjs'
 import { ownedContexts } from './planted/ownedContexts.mjs'
+import { predicates } from './planted/predicates.mjs'
 import { prematureTimeouts } from './planted/prematureTimeouts.mjs'
 import { proofs } from './planted/proofs.mjs'
 import { randomRuns } from './planted/randomRuns.mjs'
@@ -46,6 +47,7 @@ const areas = {
   liveRuns,
   lostMessages,
   oracles,
+  predicates,
   prematureTimeouts,
   proofs,
   randomRuns,

@@ -10,6 +10,7 @@ import type { Reductions } from '../../../server/engine/search/options.js'
 import { ReductionRefused } from '../../../server/engine/search/reductions/refusal.js'
 import type { Search } from '../../../server/engine/search/search.js'
 import { Model } from '../../../server/engine/semantics/index.js'
+import { withEagerCaches } from '../../server/engine/search/eagerCaches.js'
 import { searchedCompactly } from '../../server/engine/search/storage/compactSearches.js'
 import { searchedReduced } from '../../server/strategies/reductions/reducedSearches.js'
 import type { Expected } from '../reference/agreement.js'
@@ -69,7 +70,9 @@ export async function agreeOn(engine: Engine, protocol: Protocol, expected: Expe
     case 'plain':
       return levels({ threads: 0 }, protocol, expected)
     default:
-      return levels({ threads: Number(engine[0]), isCompact: engine.endsWith('compact') }, protocol, expected)
+      return withEagerCaches(() =>
+        levels({ threads: Number(engine[0]), isCompact: engine.endsWith('compact') }, protocol, expected),
+      )
   }
 }
 

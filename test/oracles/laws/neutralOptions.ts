@@ -4,6 +4,7 @@ import type { CheckReport } from '../../../server/common/report/report.js'
 import { withOnlyProperties as withOnly } from '../../../server/engine/checker/attempts/attempt.js'
 import type { CheckOptions } from '../../../server/engine/checker/index.js'
 import { startThreadsAfter } from '../../../server/engine/search/options.js'
+import { withEagerCaches } from '../../server/engine/search/eagerCaches.js'
 import { NearMachines } from '../../server/features/cluster/nearMachines.js'
 import { reuseStepsAtOnce } from '../twin/stepping.js'
 import { crowdSpec, protocolSpec } from './random/drawProtocols.js'
@@ -156,7 +157,7 @@ export const neutralOptions: Law = {
     if (!plain) return undefined
     const all = searches(slipped, plain, choice >> 8)
     const [change, search] = (isCrowd && pick({ symmetry: all.symmetry }, 0)) || pick(all, choice >> 2)!
-    const report = await search()
+    const report = await withEagerCaches(search)
     const decided = report ? assertSameVerdicts(plain, report, change) : 0
     if (report) await assertNoNewTick(protocolOf(slipped), plain, report, change)
     if (searchOptions[change]?.seconds) return timeLimited

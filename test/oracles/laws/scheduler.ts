@@ -5,6 +5,7 @@ import type { CheckReport } from '../../../server/common/report/report.js'
 import { type Thresholds, thresholds } from '../../../server/engine/checker/attempts/thresholds.js'
 import { warmUpLimits } from '../../../server/strategies/macroSteps/warmUpWalks.js'
 import { checkAt, randomSearches } from '../../server/engine/checker/withThresholds.js'
+import { withEagerCaches } from '../../server/engine/search/eagerCaches.js'
 import { assertRepeats } from '../reference/judging/risingLoops.js'
 import { withTickOf } from './counterexamples.js'
 import { electionSpec } from './random/drawElections.js'
@@ -42,7 +43,7 @@ async function checkScheduled(spec: ProtocolSpec, choice: number): Promise<Check
   const { maxIdleWalks } = warmUpLimits
   warmUpLimits.maxIdleWalks = 2
   try {
-    return await unlessRefused(() => checkAt(thresholdsOf(choice), protocolOf(spec), limits))
+    return await withEagerCaches(() => unlessRefused(() => checkAt(thresholdsOf(choice), protocolOf(spec), limits)))
   } finally {
     warmUpLimits.maxIdleWalks = maxIdleWalks
   }

@@ -93,7 +93,7 @@ export class CoreExpander implements Expander {
   }
 
   advance(to: number, levelEnd: number): void {
-    this.judging.conditions?.makeRoom()
+    this.judging.makeRoom()
     const mustFetch = !this.store.isIndexed && this.isConsistent
     const end = mustFetch ? Math.min(levelEnd, this.store.fetch(this.cursor, to, this.#rounds?.count ?? 1)) : levelEnd
     if (this.#isRepacking) this.#repackNextBatch()

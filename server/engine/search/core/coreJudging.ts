@@ -14,6 +14,8 @@ import type { Search } from '../search.js'
 import { answers, CoreConditions } from './conditions.js'
 import { type CoreImports, type CoreMemory, field, WasmTrap } from './coreMemory.js'
 import type { CoreStore } from './coreStore.js'
+import { PassingStates } from './passingStates.js'
+import type { Classes } from './projectionSet.js'
 
 /** Bit flags that cache what the predicates say about a configuration; see assembly/tables/configurations.ts. */
 const flagBits = { judged: 1, inside: 2, dependsOnMessages: 4, yieldsNoVerdict: 8 } as const
@@ -37,8 +39,8 @@ export interface OrbitOperations extends Pick<CoreImports, 'describe' | 'rename'
 export interface MacroStepCallbacks extends Pick<CoreImports, 'fill'> {
   /** The state after a macro step, in which only the acting node's local state is updated. */
   vectorsAfter(state: number, action: CodedAction): StateVectors
-  /** Caches that a configuration gives no property a verdict. Replaces {@link HarmlessProjections} for macro steps. */
-  addHarmless(configuration: number, locals: Int32Array): void
+  /** The classes of states that the properties cannot tell from this one; `undefined` if they read more here. */
+  classesFor(locals: Int32Array): Classes | undefined
 }
 
 /** Whether any property has a predicate that is evaluated when a state is expanded: on a step, or on a deadlock. */
@@ -56,7 +58,9 @@ export class CoreJudging {
   readonly memory: CoreMemory
   readonly judge: Judge
   readonly conditions: CoreConditions | undefined
-  readonly #noVerdictCache: HarmlessProjections
+  /** States that give no property a verdict, and states that satisfy `within`. */
+  readonly #harmless: PassingStates
+  readonly #inside: PassingStates
   /** Scratch vectors for the state that the core passes to a callback. */
   readonly #vectors: VectorPair
   /** Number of states whose properties were evaluated during parallel rounds. */
@@ -73,9 +77,10 @@ export class CoreJudging {
     const { memory, moves } = store
     this.memory = memory
     this.judge = judge
-    // With `within` or step properties, every configuration is interned anyway, so turn `HarmlessProjections` off.
+    // With `within` or step properties, every configuration is interned anyway, so noticing roles does not pay.
     if (model.protocol.within || judge.judgesSteps) views.unread.clear()
-    this.#noVerdictCache = new HarmlessProjections(memory, views)
+    this.#harmless = new PassingStates(store, field.harmlessSet, views)
+    this.#inside = new PassingStates(store, field.insideSet, views)
     this.#vectors = copyOf(search.successors)
     this.conditions = model.hasConditions ? new CoreConditions(model, store) : undefined
     memory.checker = {
@@ -87,7 +92,7 @@ export class CoreJudging {
       isPremature: (node, timer) => this.#guardCallback(() => this.#isPremature(node, timer), 0),
       describe: (component, value) => this.#guardCallback(() => orbits!.describe(component, value), 0),
       rename: (...question) => this.#guardCallback(() => orbits!.rename(...question), none),
-      judgeConfiguration: (number) => this.#guardCallback(() => this.#evaluateWithin(number), 0),
+      judgeConfiguration: (number) => this.#guardCallback(() => this.#evaluateWithin(this.#unpackedState(), number), 0),
       isInside: (number) => this.#satisfiesWithin(number),
       judgeState: (state, number) => this.judgeShown(state, number),
       judgeInRound: (number) => this.#evaluateInRound(number),
@@ -107,6 +112,13 @@ export class CoreJudging {
   /** Whether predicates read nodes. Always true with macro steps, which must track reads in every configuration. */
   get #predicatesReadNodes(): boolean {
     return this.judge.judgesNodes || this.macros !== undefined
+  }
+
+  /** Makes the changes to caches that cannot be made during a parallel round. */
+  makeRoom(): void {
+    this.conditions?.makeRoom()
+    this.#harmless.set.makeRoom()
+    this.#inside.set.makeRoom()
   }
 
   /** Evaluates the properties in the stored states from `first` on. @returns `false` if a state violates `within` */
@@ -150,9 +162,10 @@ export class CoreJudging {
     }
   }
 
-  #evaluateWithin(number: number): number {
-    const inside = this.search.admitsConfiguration(this.#unpackedState(), number)
-    for (const each of this.search.reducers) each.noteBound?.(this.#vectors, number)
+  #evaluateWithin(state: VectorPair, number: number): number {
+    const inside = this.search.admitsConfiguration(state, number)
+    for (const each of this.search.reducers) each.noteBound?.(state, number)
+    if (inside) this.#cacheInside(number)
     const flags = flagBits.judged | (inside === undefined ? flagBits.dependsOnMessages : inside ? flagBits.inside : 0)
     this.memory.core.setConfigurationFlags(number, flags)
     return flags
@@ -161,6 +174,7 @@ export class CoreJudging {
   #satisfiesWithin(number: number): number {
     const inside = Number(this.search.admitsNetwork(this.#unpackedState(), number))
     for (const each of this.search.reducers) each.noteBound?.(this.#vectors, number)
+    if (inside) this.#cacheInside(number)
     if (this.judge.insideByCount && (inside || !this.search.border.needsEveryState)) {
       const { core } = this.memory
       const count = messagesIn(this.search.model, this.#vectors.network)
@@ -168,6 +182,12 @@ export class CoreJudging {
       if (core.memoGet(memo, number, count, 0) === 0) this.memory.memoSet(memo, number, count, 0, 1 + inside)
     }
     return inside
+  }
+
+  /** Not if reductions or step properties need each configuration anyway. */
+  #cacheInside(number: number): void {
+    if (this.search.reducers.length === 0 && !this.memory.get(field.stepCache))
+      this.#inside.add(this.judge.bounds, this.#vectors, number, true)
   }
 
   /** Evaluates the properties in the state that the core has unpacked. @param number the state's configuration id */
@@ -198,15 +218,21 @@ export class CoreJudging {
     return 1
   }
 
-  /** Lets the core cache that a configuration gives no property a verdict, if that holds for any messages in flight. */
+  /** Lets the core cache that the unpacked state gives no property a verdict, as far as the judge's caches show it. */
   #cacheIfNoVerdict(number: number, locals: Int32Array): void {
-    const { core } = this.memory
-    for (const each of this.search.reducers) each.noteProperties?.(this.#vectors)
-    if (!this.judge.knowsState(number)) return
-    core.setConfigurationFlags(number, core.configurationFlags(number) | flagBits.yieldsNoVerdict)
-    this.#markObserversSafe(locals)
-    if (this.macros) this.macros.addHarmless(number, locals)
-    else if (this.judge.judgesNodes) this.#noVerdictCache.add(number)
+    const { judge, memory, search } = this
+    for (const each of search.reducers) each.noteProperties?.(this.#vectors)
+    if (judge.knowsObservers(number)) this.#markObserversSafe(locals)
+    if (judge.judgesNodes && !this.macros)
+      this.#harmless.add(judge.openTests, this.#vectors, number, search.reducers.length === 0)
+    if (!judge.knowsState(number)) return
+    // The core may have found the state inside without its configuration, whose flags must say so before any other.
+    const flags =
+      memory.core.configurationFlags(number) ||
+      (search.model.protocol.within ? this.#evaluateWithin(this.#vectors, number) : 0)
+    memory.core.setConfigurationFlags(number, flags | flagBits.yieldsNoVerdict)
+    const classes = this.macros?.classesFor(locals)
+    if (classes) this.#harmless.set.add(classes, this.#vectors)
   }
 
   /** Caches in the core that the observer machines' states in a configuration violate no property. */
@@ -273,42 +299,5 @@ export class CoreJudging {
   #unpackedState(): VectorPair {
     this.store.components.readShown(this.#vectors.configuration, this.#vectors.network)
     return this.#vectors
-  }
-}
-
-/**
- * Lets the core skip evaluating the properties in a state that, in all roles that predicates read, equals a state that
- * gave no property a verdict. See assembly/tables/harmless.ts.
- */
-export class HarmlessProjections {
-  /** The cache is worth its memory only once there are this many configurations. Tests lower it. */
-  static minConfigurations = 1 << 14
-  /** Number of roles that no predicate had read when the core's cache was created; `undefined` before it is created. */
-  #unreadRoles: number | undefined
-
-  constructor(
-    readonly memory: CoreMemory,
-    readonly views: RoleViews,
-  ) {}
-
-  /** Caches that a configuration gives no property a verdict. The predicates must have read it through `views`. */
-  add(configuration: number): void {
-    const { size } = this.views.unread
-    if (size === 0 || (this.#unreadRoles === undefined && configuration < HarmlessProjections.minConfigurations)) return
-    // A predicate has read another role, so start a new cache whose keys include that role.
-    if (size !== this.#unreadRoles) this.#startNewCache()
-    this.memory.core.markHarmless(configuration)
-  }
-
-  #startNewCache(): void {
-    const { memory } = this
-    const { model, unread } = this.views
-    const read = model.nodes.flatMap(({ role }, node) => (unread.has(role) ? [] : [node]))
-    // In a timed model, a predicate can also read whether the network is stable, which the environment's state holds.
-    const components = model.clock ? [...read, model.nodes.length] : read
-    const address = memory.allocateWords(components.length + 1)
-    memory.write(address, components)
-    memory.core.beginHarmless(address, components.length)
-    this.#unreadRoles = unread.size
   }
 }

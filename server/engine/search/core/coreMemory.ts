@@ -91,8 +91,7 @@ interface CoreExports {
   readConfiguration(number: number): void
   configurationFlags(configuration: number): number
   setConfigurationFlags(configuration: number, marks: number): void
-  beginHarmless(components: number, width: number): void
-  markHarmless(configuration: number): void
+  addProjection(set: number, vector: number): void
   initialiseTable(table: number, bytes: number): void
   makeRoom(table: number): void
   chooseEarlySegments(): void
@@ -171,10 +170,11 @@ export const field = {
   configurationBytes: 564,
   maxCombinations: 568,
   mayMissStates: 580,
+  harmlessSet: 584,
   conditions: 588,
   queues: 592,
   macroSteps: 596,
-  projections: 600,
+  insideSet: 600,
   catalogue: 700,
   usesAmpleSets: 704,
   symmetry: 708,

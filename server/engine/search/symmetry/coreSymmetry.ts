@@ -7,6 +7,7 @@
 import type { ReductionReport } from '../../../common/report/report.js'
 import { PairMemo } from '../../interning/index.js'
 import type { StatePredicate } from '../../properties/index.js'
+import { messageReads, type PredicateReads } from '../../properties/index.js'
 import { type CodedAction, copyOf, type Model, RoleViews, type VectorPair } from '../../semantics/index.js'
 import { hashOf } from '../contentRuns/valueHashes.js'
 import type { OrbitOperations } from '../core/coreJudging.js'
@@ -16,7 +17,6 @@ import type { MoveLists, StepListener } from '../core/moveLists.js'
 import type { Reduction } from '../parts.js'
 import { ReductionRefused } from '../reductions/refusal.js'
 import { pairIn, type StateTest } from '../vectorPairs.js'
-import type { PredicateReads } from './projection.js'
 import { keyWithIdsErased } from './renamedValues.js'
 import { ValueShapes } from './shapes.js'
 import type { Symmetry } from './symmetry.js'
@@ -146,8 +146,8 @@ class ComparingViews extends RoleViews {
     const value = run()
     const reads = this.compare(predicate, { configuration, network: this.#network })
     if (!reads) return value
-    this.networkRead ||= reads.network
-    this.contentsRead ||= reads.contents
+    this.networkRead ||= reads.messages > messageReads.nothing
+    this.contentsRead ||= reads.messages > messageReads.count
     for (const { role } of reads.facts) this.unread.delete(role)
     return value
   }

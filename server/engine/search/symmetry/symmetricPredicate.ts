@@ -9,20 +9,28 @@ import { type Action, idsByRole } from '../../../../protocols/model/index.js'
 import { number } from '../../../common/util/amounts.js'
 import { getOrMake, sumOf } from '../../../common/util/collections.js'
 import { inAnyOrder, restartFor } from '../../confinement/index.js'
-import { propertiesOf } from '../../properties/index.js'
+import {
+  messageReads,
+  messageReadsOf,
+  type PredicateArguments,
+  type PredicateReads,
+  Projection,
+  propertiesOf,
+} from '../../properties/index.js'
 import {
   actionOf,
   blockedLinks,
   type CodedAction,
   continuesStep,
   FactViews,
+  type RoleFact,
   slot,
   type VectorPair,
+  type Views,
   watchObject,
 } from '../../semantics/index.js'
 import { ReductionRefused } from '../reductions/refusal.js'
 import type { Canonicaliser } from './canonical.js'
-import { type PredicateArguments, type PredicateReads, Projection } from './projection.js'
 import { countArrangements, forEachArrangement, movedNodes, type Permutation } from './symmetricNodes.js'
 
 /** Limit on evaluations for one state. This many take a few seconds, during which the check cannot be interrupted. */
@@ -58,7 +66,9 @@ class SymmetricPredicate {
     for (const [projection, keys] of this.#verified) if (keys.has(projection.keyOf(subject))) return projection.reads
     if (this.#verified.size > cacheLimits.projections || this.bytes > cacheLimits.bytes) this.#verified.clear()
     const { value, reads } = this.#evaluate(subject)
-    let wanted = new Projection({ ...reads, facts: new Set(reads.facts) }, this.views.plain)
+    let wanted = new Projection({ ...reads, facts: new Set(reads.facts) }, this.views.model, (local, facts) =>
+      contentOf(this.views.plain, local, facts),
+    )
     for (;;) {
       const same = [...this.#verified.keys()].find((known) => known.covers(wanted.reads) && wanted.covers(known.reads))
       const projection = same ?? wanted
@@ -112,11 +122,12 @@ class SymmetricPredicate {
 
   /** Renames the predicate's arguments, skipping messages and action if unread. The next call overwrites the result. */
   #renameArguments({ states, action }: PredicateArguments, { reads }: Projection, to: Permutation): PredicateArguments {
+    const readsContents = reads.messages > messageReads.count
     const renamed = states.map(({ configuration, network }, index) => {
       const into = this.#renamedStates[index]
-      if (reads.contents) this.canonical.image(configuration, network, to, into)
+      if (readsContents) this.canonical.image(configuration, network, to, into)
       else this.canonical.imageOfConfiguration(configuration, to, into)
-      return reads.contents ? into : { configuration: into.configuration, network }
+      return readsContents ? into : { configuration: into.configuration, network }
     })
     return { states: renamed, action: action && reads.action ? this.#renameAction(action, renamed[1], to) : action }
   }
@@ -153,7 +164,7 @@ class SymmetricPredicate {
       const seen = states.map(({ configuration, network }) => views.of(configuration, network))
       return this.predicate(...([...seen, ...recorded] as never[]))
     })
-    const reads = { facts: views.read, network: views.networkRead, contents: views.contentsRead, action: isActionRead }
+    const reads = { facts: views.read, messages: messageReadsOf(views), action: isActionRead }
     return { value, reads }
   }
 
@@ -175,6 +186,23 @@ class SymmetricPredicate {
         'or check without `symmetry`.',
     )
   }
+}
+
+/** Describes facts by their content, so that if two states have the same projection, so do their renamings. */
+function contentOf(views: Views, local: number, facts: ReadonlySet<RoleFact>): string {
+  const { localStates, nodes, values } = views.model
+  const { role } = nodes[localStates.all[local].node]
+  const own = [...facts].filter((fact) => fact.role === role)
+  return JSON.stringify(own.map((fact) => values.of(dataOf(fact, views.node(local))).name))
+}
+
+/**
+ * Wraps a key's value in a list, which is empty if the key is missing. Existing checkpoints rely on these lists,
+ * because the choice of representatives depends on how many values have been interned.
+ */
+function dataOf({ fact }: RoleFact, node: ReturnType<Views['node']>): unknown {
+  if (fact.kind !== 'key') return fact.dataIn(node)
+  return Object.hasOwn(node.context, fact.name) ? [fact.valueIn(node)] : []
 }
 
 type TruthValue = boolean | 'throws'
@@ -267,7 +295,7 @@ export class SymmetricProperties {
    */
   compare(number: number, state: VectorPair): void {
     for (const { symmetric, action, settled } of this.#statePredicates) {
-      settled[number] ||= !symmetric.verify({ states: [state], action }).network
+      settled[number] ||= !symmetric.verify({ states: [state], action }).messages
     }
   }
 
@@ -296,7 +324,7 @@ export class SymmetricProperties {
     if (continuesStep(action)) return true
     let isOfConfiguration = true
     for (const symmetric of this.#steps.values()) {
-      if (symmetric.verify({ states: [before, after], action }).network) isOfConfiguration = false
+      if (symmetric.verify({ states: [before, after], action }).messages) isOfConfiguration = false
     }
     return isOfConfiguration
   }

@@ -206,9 +206,9 @@ export const reductions = {
     test: 'reads the order with forEach',
   },
   projectionWithoutContents: {
-    file: 'server/engine/search/symmetry/projection.ts',
-    replace: ' || (contents && !reads.contents)',
-    by: '',
+    file: 'server/engine/properties/projection.ts',
+    replace: 'messages > reads.messages',
+    by: '(messages && !reads.messages)',
     trap: 'test/server/strategies/reductions/symmetryTraps.test.ts',
     test: 'counts the messages before it looks for a sender',
   },

@@ -11,9 +11,9 @@ import { outcomeShift } from './tables/moveLists'
 import { isStepCached, cacheStep, stepCacheSlot } from './judgedSteps'
 import { component, unpack } from './tables/layout'
 import { memoGet } from './tables/memo'
-import { field_hasWithin, field_componentCount, field_configurationWidth, field_mailboxContents, field_cutByStates, field_withinByMessageCount, field_predicatesReadNodes, field_maxInFlight, field_maxStates, field_nodeCount, field_observerCount, field_safeObserverStates, field_stateTable, field_stepCache, field_stepsReadNetwork, field_stopped, field_keyWords, getField, header } from './memory'
+import { field_harmlessSet, field_hasWithin, field_componentCount, field_configurationWidth, field_mailboxContents, field_cutByStates, field_withinByMessageCount, field_predicatesReadNodes, field_maxInFlight, field_maxStates, field_nodeCount, field_observerCount, field_safeObserverStates, field_stateTable, field_stepCache, field_stepsReadNetwork, field_stopped, field_keyWords, getField, header } from './memory'
 import { isStateTableCompacted, bucketOfFingerprint } from './tables/fingerprints'
-import { isHarmless } from './tables/harmless'
+import { hasProjection } from './tables/projections'
 import { size } from './tables/keys'
 import { cacheRecentState } from './tables/recent'
 import { firstKeyToCompare, firstSlotOf } from './tables/table'
@@ -249,7 +249,7 @@ export function readState(number: u32, into: u32): void {
 
 /** Whether the caches already show that a new state gives no property a verdict. Needs no configuration id. */
 export function isKnownToYieldNoVerdict(key: u32): bool {
-  return (!getField(field_predicatesReadNodes) || isHarmless(key)) && areObserversSafe(key)
+  return (!getField(field_predicatesReadNodes) || hasProjection(getField(field_harmlessSet), key)) && areObserversSafe(key)
 }
 
 /** Whether a configuration is known to give no property a verdict, whatever messages are in flight. */

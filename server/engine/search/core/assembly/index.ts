@@ -6,7 +6,6 @@ import { prepareCombinations, storedKey } from './tables/combinations'
 import { configurationIdOf, prepareConfigurations } from './tables/configurations'
 import { prepareGrouping } from './grouping'
 import { isStateTableCompacted } from './tables/fingerprints'
-import { addHarmless } from './tables/harmless'
 import { copyKey, keyAddress, flagByteAddress, hashOf } from './tables/keys'
 import { pack, unpack } from './tables/layout'
 import { allocate, field_componentCount, field_configurationWidth, field_configurationTable, field_finishedWorkers, field_stateTable, field_stepsReadNetwork, field_threadCount, field_keyWords, getField, header } from './memory'
@@ -28,7 +27,7 @@ export { beginCompacting, emptyConfigurations, fingerprintPiece } from './storag
 export { fetchStates, predecessorOf, spillStates } from './storage/disk'
 export { migrateVersion6 } from './storage/migration'
 export { fingerprintBytes } from './tables/fingerprints'
-export { beginHarmless } from './tables/harmless'
+export { addProjection } from './tables/projections'
 export { beginShard, defineEntry, receive, received, unread } from './cluster/receiving'
 export { beginSending, endSending, outbox, outboxBytes, sendRecord } from './cluster/sending'
 export { dictionaryIdOf, setDictionaryId } from './cluster/dictionaryIds'
@@ -173,11 +172,6 @@ export function configurationOf(state: u32): u32 {
 /** Unpacks a stored configuration into `checkerVector`, for the checker to read. */
 export function readConfiguration(number: u32): void {
   unpack(keyOfConfiguration(number), getField(field_configurationWidth), checkerVector)
-}
-
-/** Caches that the components that predicates read of a configuration yield no verdict; see tables/harmless.ts. */
-export function markHarmless(configuration: u32): void {
-  addHarmless(keyOfConfiguration(configuration))
 }
 
 /** Copies the key of a configuration. @returns the address of the copy */

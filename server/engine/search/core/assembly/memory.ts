@@ -60,7 +60,7 @@ export const field_maxCombinations: u32 = 568
 export const field_fingerprints: u32 = 572
 export const field_fingerprintBits: u32 = 576
 export const field_mayMissStates: u32 = 580
-/** Address of the cache of component values that give no property a verdict, or 0; see `tables/harmless.ts`. */
+/** Address of a set of states that give no property a verdict, or 0; see `tables/projections.ts`. */
 export const field_harmlessSet: u32 = 584
 /** Address of the cached results of the inputs' `when` conditions; see `tables/conditions.ts`. */
 export const field_conditions: u32 = 588
@@ -68,8 +68,8 @@ export const field_conditions: u32 = 588
 export const field_queues: u32 = 592
 /** Address of the memos of a search in macro steps; 0 in other searches. See `macroSteps.ts`. */
 export const field_macroSteps: u32 = 596
-/** With macro steps, a memo from a local state to an id of what predicates read of it; see `tables/harmless.ts`. */
-export const field_projections: u32 = 600
+/** Address of a set of states that satisfy `within`, or 0; see `tables/projections.ts`. */
+export const field_insideSet: u32 = 600
 /** Address of the catalogue for partial-order reduction, and 1 while the search may postpone actions; see `order/`. */
 export const field_catalogue: u32 = 700
 export const field_usesAmpleSets: u32 = 704

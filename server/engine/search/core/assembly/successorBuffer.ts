@@ -3,11 +3,12 @@
  * Their order is preserved.
  */
 import { storedKey } from './tables/combinations'
-import { lastFoundFlags, isOutsideWithin, lookUpConfiguration, unknownId } from './tables/configurations'
+import { flag_satisfiesWithin, lastFoundFlags, isOutsideWithin, lookUpConfiguration, unknownId } from './tables/configurations'
 import { repackKey } from './tables/layout'
-import { allocate, field_hasWithin, field_componentCount, field_layoutVersion, field_maxInFlight, field_stateTable, field_keyWords, free, getField, header } from './memory'
+import { allocate, field_hasWithin, field_insideSet, field_componentCount, field_layoutVersion, field_maxInFlight, field_stateTable, field_keyWords, free, getField, header } from './memory'
 import { hashOf, size } from './tables/keys'
 import { resetNoOpCache } from './tables/noOpMessages'
+import { hasProjection } from './tables/projections'
 import { countExpansionForRecentCache, clearRecentStates, maySkipKnownSuccessors, isRecentState, clearRecentIfLayoutChanged } from './tables/recent'
 import { isSingleThreaded, countSuccessors, countOutsideWithin, generated, stateKey } from './thread'
 
@@ -125,12 +126,18 @@ export function skipSelfLoops(count: u32): bool {
 }
 
 /**
- * Looks up the configuration (the state without its mailboxes) of the successor that was just written.
+ * Looks up the configuration (the state without its mailboxes) of the successor that was just written, unless the
+ * successor is known to satisfy `within`.
  * @param key the successor's key
  * @returns `false` if the successor can be skipped, because `within` is known to exclude its configuration
  */
 @inline
 function maySatisfyWithin(key: u32): bool {
+  if (hasProjection(getField(field_insideSet), key)) {
+    store<u32>(successor, unknownId, successor_configuration)
+    store<u32>(successor, flag_satisfiesWithin, successor_flags)
+    return true
+  }
   store<u32>(successor, lookUpConfiguration(key), successor_configuration)
   store<u32>(successor, lastFoundFlags, successor_flags)
   return !isOutsideWithin(lastFoundFlags) || !maySkipKnownSuccessors()

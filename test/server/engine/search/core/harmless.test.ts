@@ -9,15 +9,15 @@ import { pure } from '../../../../../server/engine/confinement/index.js'
 import type { CoreSearch } from '../../../../../server/engine/search/assemble.js'
 import { coreSearch } from '../../../../../server/engine/search/assemble.js'
 import { CoreImage } from '../../../../../server/engine/search/checkpoint/coreImage.js'
-import { HarmlessProjections } from '../../../../../server/engine/search/core/coreJudging.js'
+import { PassingStates } from '../../../../../server/engine/search/core/passingStates.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
 
-const { minConfigurations } = HarmlessProjections
+const { minCallbacks } = PassingStates
 before(() => {
-  HarmlessProjections.minConfigurations = 0
+  PassingStates.minCallbacks = 0
 })
 after(() => {
-  HarmlessProjections.minConfigurations = minConfigurations
+  PassingStates.minCallbacks = minCallbacks
 })
 
 const counter = (most: number) =>

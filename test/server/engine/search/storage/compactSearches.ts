@@ -5,10 +5,10 @@ import type { Protocol } from '../../../../../protocols/model/index.js'
 import { pure } from '../../../../../server/engine/confinement/index.js'
 import { type CoreSearch, coreSearch } from '../../../../../server/engine/search/assemble.js'
 import { ComponentIds } from '../../../../../server/engine/search/core/componentIds.js'
-import { HarmlessProjections } from '../../../../../server/engine/search/core/coreJudging.js'
 import { CoreStore } from '../../../../../server/engine/search/core/coreStore.js'
 import type { Limits } from '../../../../../server/engine/search/limits.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
+import { startCachesAtOnce } from '../eagerCaches.js'
 
 export interface CompactRun {
   readonly threads: number
@@ -30,13 +30,12 @@ export async function searchedCompactly<T>(
   const before = {
     allowed: CoreStore.minInMemory,
     packedAtOnce: ComponentIds.maxStatesRepackedAtOnce,
-    worth: HarmlessProjections.minConfigurations,
   }
+  const restoreCaches = startCachesAtOnce()
   const model = pure(() => new Model(protocol))
   const search = pure(() => coreSearch(model, { ...limits, complete }))
   CoreStore.minInMemory = { queued: 500, configurations: 8 }
   ComponentIds.maxStatesRepackedAtOnce = packedAtOnce
-  HarmlessProjections.minConfigurations = 0
   search.expander.startThreads(threads, 1)
   try {
     while (threads > 1 && !search.expander.threadsReady) await sleep(1)
@@ -52,6 +51,6 @@ export async function searchedCompactly<T>(
     search.store.files.close()
     CoreStore.minInMemory = before.allowed
     ComponentIds.maxStatesRepackedAtOnce = before.packedAtOnce
-    HarmlessProjections.minConfigurations = before.worth
+    restoreCaches()
   }
 }

@@ -1,7 +1,7 @@
 /** Re-evaluates the properties in a restored checkpoint's states, because the predicates may have changed. */
 import { isInside, judgeConfiguration, judgeState } from '../imports'
 import { forgetSteps } from '../judgedSteps'
-import { field_hasWithin, field_configurationTable, field_harmlessSet, field_withinByMessageCount, field_safeObserverStates, field_stepCache, field_stepsReadNetwork, field_stopped, getField, header } from '../memory'
+import { field_hasWithin, field_configurationTable, field_harmlessSet, field_insideSet, field_withinByMessageCount, field_safeObserverStates, field_stepCache, field_stepsReadNetwork, field_stopped, getField, header } from '../memory'
 import { scratchKey } from '../successorBuffer'
 import { yieldsNoVerdict, isKnownToYieldNoVerdict, readState, unpackForChecker } from '../flushing'
 import { flag_dependsOnMessages, flagsOf, isOutsideWithin, configurationIdOf } from '../tables/configurations'
@@ -24,6 +24,7 @@ export function forgetJudgements(keepsOutside: bool): void {
   if (getField(field_stepCache)) forgetSteps()
   clearRecentStates()
   store<u32>(header + field_harmlessSet, 0)
+  store<u32>(header + field_insideSet, 0)
   store<u32>(header + field_stepsReadNetwork, 0)
 }
 
