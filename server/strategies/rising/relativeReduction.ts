@@ -51,6 +51,14 @@ class RelativeReduction implements Reduction, SuccessorSink {
     return this.#cachedInvariance
   }
 
+  /** Not for a single state: `Levels` may skip it after an error, and expects the cursor to be there still. */
+  advance(to: number): boolean {
+    const { expander } = this.search
+    if (to - expander.cursor < 2) return false
+    this.#invariance.inOneBatch(() => expander.advance(to, to))
+    return true
+  }
+
   verifyState(state: VectorPair, number: number): void {
     if (this.search.model.observers.all.length > 0) copyInto(this.#expandedState, state)
     this.normal.relative.gaps?.note(state)

@@ -56,6 +56,15 @@ interface DependentCode extends Pick<ShiftDependence, 'property' | 'copiedTo'> {
   readonly does: string
 }
 
+/** Code that has to behave the same after each of some displacements. */
+interface Probe {
+  readonly code: ProbedCode
+  readonly displacements: readonly Displacement[]
+  readonly describe: (by: Displacement) => DependentCode
+  /** The size of the search when it met the code. */
+  readonly states: number
+}
+
 /** A shift so large that any number which moves by exactly this much must derive from a growing number. */
 const largeShift = 2 ** 20
 
@@ -102,6 +111,9 @@ export class ShiftInvariance {
   readonly #views: ClockWatchingViews
   readonly #sites: ProbeSites
   readonly #speculation = new Speculation()
+  /** The probes that have not run yet. They wait only during {@link inOneBatch}. */
+  #pending: Probe[] = []
+  #isInBatch = false
   readonly #erasedLocalTexts: string[] = []
   /** Kinds of steps and states already tried with all displacements. A kind ignores times, growing numbers and ids. */
   readonly #fullyTestedKinds = new Set<string>()
@@ -135,6 +147,8 @@ export class ShiftInvariance {
   }
 
   #rejectReduction(dependence: ShiftDependence): never {
+    // An earlier failure comes first.
+    this.#runPending()
     const { protocol, times } = this.model
     throw times ? new Restart({ kind: 'dates' }) : new GrowingRefused(protocol, dependence)
   }
@@ -151,18 +165,37 @@ export class ShiftInvariance {
       this.#rejectReduction({ what: 'a step lowers one of them, or raises it by too much', property, isAboutGap: true })
   }
 
-  /** Fails if code behaves differently after one of the displacements. */
-  #verifySameBehaviour(
-    trial: ProbedCode,
-    displacements: Iterable<Displacement>,
-    describe: (by: Displacement) => DependentCode,
-  ): void {
+  /** Runs the probes that `work` asks for when it has ended, because a timeout costs more than most probes. */
+  inOneBatch(work: () => void): void {
+    this.#isInBatch = true
     try {
-      const by = this.#speculation.find(displacements, trial.differs)
-      if (!by) return
-      const { subject, does, ...more } = describe(by)
-      const onAge = this.model.times && this.#speculation.run(() => dependenceOnAge(this.model, trial, by))
-      if (onAge) throw new Restart({ kind: 'dates', shortHorizon: { ...onAge, subject, states: this.states.size } })
+      work()
+    } finally {
+      this.#isInBatch = false
+      this.#runPending()
+    }
+  }
+
+  /** Fails if code behaves differently after one of the displacements. */
+  #verifySameBehaviour(code: ProbedCode, shifts: Iterable<Displacement>, describe: Probe['describe']): void {
+    this.#pending.push({ code, displacements: [...shifts], describe, states: this.states.size })
+    if (!this.#isInBatch) this.#runPending()
+  }
+
+  #runPending(): void {
+    if (this.#pending.length === 0) return
+    const trials = this.#pending.values().flatMap((probe) => probe.displacements.map((by) => ({ probe, by })))
+    this.#pending = []
+    try {
+      const failed = this.#speculation.find(trials, ({ probe, by }) => probe.code.differs(by))
+      if (!failed) {
+        this.#verifyReads()
+        return
+      }
+      const { probe, by } = failed
+      const { subject, does, ...more } = probe.describe(by)
+      const onAge = this.model.times && this.#speculation.run(() => dependenceOnAge(this.model, probe.code, by))
+      if (onAge) throw new Restart({ kind: 'dates', shortHorizon: { ...onAge, subject, states: probe.states } })
       const isAboutGap = by(Number.NEGATIVE_INFINITY) !== by(Number.POSITIVE_INFINITY)
       const change = isAboutGap ? 'two of them are further apart' : `all of them are ${by(1)} larger`
       this.#rejectReduction({ what: `${subject} ${does} if ${change}`, isAboutGap, ...more })
@@ -305,8 +338,9 @@ export class ShiftInvariance {
   compareExcludedState(state: VectorPair): void {
     const within = this.model.protocol.within!
     const own = this.#relative.parts.ofState(state)
+    const view = this.#viewOf(state)
     const valuesAt = (by: Displacement, numbers: MovableNumbers) => [
-      this.#internedResultOf('within', () => Boolean(within(displacedView(this.#viewOf(state), numbers, by) as never))),
+      this.#internedResultOf('within', () => Boolean(within(displacedView(view, numbers, by) as never))),
     ]
     const displacements = this.#shiftsIfNew(() => `cut ${this.#erasedNodesText(state)}`, own, this.#relative.now(state))
     this.#compareFunctionResults([['within']], own, valuesAt(unmoved, this.#numbers), valuesAt, displacements)
@@ -416,6 +450,8 @@ export class ShiftInvariance {
       const { property } = observers.all[index]
       const dependent = { subject: `"${property}"`, does: 'judges otherwise', property }
       this.#verifySameBehaviour({ own, differs }, this.#shiftsToTry('steps', kind, own), () => dependent)
+      // This probe numbers states of the observer, and checkpoints rely on their order.
+      this.#runPending()
       this.#verifyRises(own, parts.ofObserver(index, after), property)
     }
   }
@@ -426,7 +462,8 @@ export class ShiftInvariance {
     return typeof value === 'object' && value !== null ? this.model.values.of(value) : value
   }
 
+  /** A probe may read the messages after the search has gone on. */
   #viewOf({ configuration, network }: VectorPair): object {
-    return this.#views.of(configuration, network)
+    return this.#views.of(configuration, network.slice())
   }
 }
