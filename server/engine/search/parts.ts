@@ -81,8 +81,8 @@ export interface LoopStep {
 export interface Recurrence {
   /** The nodes at which undeliverable messages accumulate with each iteration. */
   readonly backlogs: readonly number[]
-  /** Counters that rise in each iteration. If set, the loop is only tested, not proved, to repeat forever. */
-  readonly rising?: { readonly keys: readonly string[]; readonly numbers: MovableNumbers }
+  /** Counters that rise in each iteration. If set, the loop is only tested, for `rounds` iterations, and not proved. */
+  readonly rising?: { readonly keys: readonly string[]; readonly numbers: MovableNumbers; readonly rounds: number }
 }
 
 /** A lasso of the fault-free schedule that never reaches a liveness goal, given as state ids. */

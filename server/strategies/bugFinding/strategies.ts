@@ -19,7 +19,7 @@ import { unfinishedOrNewTurns } from '../../engine/checker/attempts/turns.js'
 import { type Evidence, runsOf } from '../../engine/checker/gate/evidence.js'
 import { type Incident, restartFor } from '../../engine/confinement/index.js'
 import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
-import { mayHaveLimit } from '../../engine/search/growth/limits.js'
+import { loopRoundsToRun, mayHaveLimit } from '../../engine/search/growth/limits.js'
 import { doValuesRise, incidentsOf, prepared, unprepared } from '../../engine/search/index.js'
 import { Batch, type BatchPlan } from './batch.js'
 import { areRunsRuledOut, hasTinyStateLimit, shiftsStates } from './shared.js'
@@ -73,8 +73,11 @@ abstract class BugSearch extends Strategy {
 
   override get evidence(): Evidence[] {
     return this.turns.flatMap(runsOf).map((run) => {
-      const { raised } = run.found.trace!
-      return { ...run, isGuess: raised !== undefined && mayHaveLimit(this.attempt.protocol, raised) }
+      const { protocol } = this.attempt
+      const { raised, steps, loop } = run.found.trace!
+      if (!raised) return run
+      const rounds = loop === undefined ? 0 : loopRoundsToRun(protocol, raised, steps.length - loop)
+      return { ...run, isGuess: mayHaveLimit(protocol, raised), rounds }
     })
   }
 

@@ -36,6 +36,8 @@ export interface Evidence {
   readonly guarantees?: ProofGuarantees
   /** True if it rests on a conjecture about counters, which a search of concrete states may refute. */
   readonly isGuess?: boolean
+  /** For a loop with rising counters: how many rounds of it have really been taken. */
+  readonly rounds?: number
   /** True if another search may say more, so that this ends none of them. */
   readonly isFallback?: boolean
 }

@@ -46,7 +46,6 @@ export class LoopProver {
   work = 0
   /** Work spent on confirming real loops. It does not count towards limits, so that no limit discards a found loop. */
   excusedWork = 0
-  isConfirming = false
   /** Keys of the states from which repeating the loop is known to fail eventually. */
   readonly #terminatingRounds = new Set<string>()
   readonly #model: Model
@@ -87,21 +86,20 @@ export class LoopProver {
       const second = this.#replayerOf(goal, round, backlogs)(last)
       if (!second || !(yield* this.#isFair(goal, second, []))) return undefined
     }
-    return {
-      backlogs: backlogged,
-      ...(rising && { rising: { keys: rising.keys, numbers: this.#numberShifter.numbers } }),
-    }
+    if (!rising) return { backlogs: backlogged }
+    const { keys } = rising
+    const count = loopRoundsToRun(this.#model.protocol, keys, round.length - 1)
+    return { backlogs: backlogged, rising: { keys, numbers: this.#numberShifter.numbers, rounds: count } }
   }
 
   /** Confirms a loop by executing many iterations, since extrapolation misses computed limits. Yields often. */
-  *confirm(goal: LivenessGoal, first: LoopRound, keys: readonly string[]): Generator<void, boolean> {
-    const { protocol, localStates } = this.#model
+  *confirm(goal: LivenessGoal, first: LoopRound, count: number): Generator<void, boolean> {
+    const { localStates } = this.#model
     const backlogs = new Backlogs(this.#model, first, first.slice(1))
     const [repeat, excusedBefore] = [this.#replayerOf(goal, first, backlogs), this.excusedWork]
     const passed: string[] = []
     let round: LoopRound | undefined = first
-    this.isConfirming = true
-    for (let left = loopRoundsToRun(protocol, keys, first.length - 1); round && left > 0; left--) {
+    for (let left = count; round && left > 0; left--) {
       const from = backlogs.removedFrom(round.at(-1)!)
       const key = [goal.property, goal.instance, first.length, from.configuration, from.network].join()
       const { computed } = localStates
@@ -112,7 +110,6 @@ export class LoopProver {
       this.excusedWork += newStepWork * (localStates.computed - computed)
       yield
     }
-    this.isConfirming = false
     if (round) return true
     this.excusedWork = excusedBefore
     for (const key of passed) this.#terminatingRounds.add(key)

@@ -37,11 +37,13 @@ type RecoveryOutcome = StuckRun | Stall | 'harmless'
 export const isStuck = (outcome: RecoveryOutcome): outcome is StuckRun => outcome !== 'harmless' && 'stem' in outcome
 export const isStall = (outcome: RecoveryOutcome): outcome is Stall => outcome !== 'harmless' && !isStuck(outcome)
 
-interface RecoveryLimits {
+export interface RecoveryLimits {
   /** Ends the recovery phase after time has advanced this many times, even if timers are still pending. */
   readonly waits?: number | undefined
-  /** The maximum number of steps in the whole run. Set only while shrinking, which confirms its result at the end. */
+  /** The maximum number of steps in the whole run. */
   readonly length?: number
+  /** Confirms a stuck run, or a shorter one in its place. If it returns none, the phase goes on. */
+  readonly conclude?: (found: StuckRun) => Generator<void, StuckRun | undefined>
   /** The quiescent states visited by earlier phases with the same goal and `Luck`. The new phase adds to the set. */
   readonly known?: Set<number>
   readonly isStarving?: boolean
@@ -74,7 +76,7 @@ export class RecoveryPhases {
 
   /** Runs a recovery phase until the goal is reached or the run proves stuck. Yields often. @param index of the goal */
   *run(index: number, from: RunState, luck: Luck, limits: RecoveryLimits): Generator<void, RecoveryOutcome> {
-    const { waits, length, known, isStarving } = limits
+    const { waits, length, known, isStarving, conclude } = limits
     const { stepper, loops } = this
     const goal = stepper.goals.all[index]
     const [passed, alike] = [new Set<number>(), new Map<number, RunPath[]>()]
@@ -114,15 +116,15 @@ export class RecoveryPhases {
           const earlier = getOrMake(alike, this.#stateKeyIds.idOf(configuration, network, dues), (): RunPath[] => [])
           if (earlier.length > 0 && count >= nextProof) {
             for (const stem of earlier.slice(-maxLoopQuietStates).reverse()) {
-              const stuck = yield* this.#proveLoop(goal, stem, trail)
-              if (stuck && (length !== undefined || (yield* this.confirm(goal, stuck)))) return stuck
+              const stuck = yield* this.#proveLoop(goal, stem, trail, conclude)
+              if (stuck) return stuck
             }
             if (++failedProofs > maxLoopQuietStates) nextProof = 2 * count
           }
           earlier.push(trail)
         }
         const next = yield* this.#nextIdleState(goal, point, policy)
-        if (next === point) return (yield* this.#proveLoop(goal, trail, trail)) ?? 'harmless'
+        if (next === point) return (yield* this.#proveLoop(goal, trail, trail, conclude)) ?? 'harmless'
         if (next && !mustHoldForever(goal) && !stepper.goals.isViolatedByLoop(goal, this.#statesIn(trail, next.trail)))
           return 'harmless'
         point = next
@@ -135,8 +137,8 @@ export class RecoveryPhases {
   }
 
   /** Whether a loop with rising counters still misses the goal after many real iterations. Yields often. */
-  *confirm(goal: LivenessGoal, { stem, end, recurrence: { rising } }: StuckRun): Generator<void, boolean> {
-    return !rising || (yield* this.loops.confirm(goal, this.#loopStatesBetween(stem, end), rising.keys))
+  *confirm(goal: LivenessGoal, { stem, end, recurrence: { rising } }: StuckRun, share = 1): Generator<void, boolean> {
+    return !rising || (yield* this.loops.confirm(goal, this.#loopStatesBetween(stem, end), share * rising.rounds))
   }
 
   /** Moves a loop's start as early as possible, since it was sought only at quiescent states. Yields often. */
@@ -153,9 +155,15 @@ export class RecoveryPhases {
     return Math.max(...nodes.map((_, node) => sizeOf(localStates.all[configuration[node]].context)))
   }
 
-  *#proveLoop(goal: LivenessGoal, stem: RunPath, end: RunPath): Generator<void, StuckRun | undefined> {
+  *#proveLoop(
+    goal: LivenessGoal,
+    stem: RunPath,
+    end: RunPath,
+    conclude?: RecoveryLimits['conclude'],
+  ): Generator<void, StuckRun | undefined> {
     const recurrence = yield* this.loops.prove(goal, this.#loopStatesBetween(stem, end))
-    return recurrence && { stem, end, recurrence }
+    const found = recurrence && { stem, end, recurrence }
+    return found && conclude ? yield* conclude(found) : found
   }
 
   #loopStatesBetween(stem: RunPath, end: RunPath) {

@@ -9,7 +9,7 @@ import { Random } from '../../../engine/search/random.js'
 import { shorterLists } from '../../../engine/search/shorterLists.js'
 import { envelopesIn, pairOf } from '../../../engine/search/vectorPairs.js'
 import { ActionKind, type CodedAction, indexIn, isAboutMessage, isLike } from '../../../engine/semantics/index.js'
-import { isStall, isStuck, RecoveryPhases, type StuckRun } from './recoveryPhases.js'
+import { isStall, isStuck, type RecoveryLimits, RecoveryPhases, type StuckRun } from './recoveryPhases.js'
 import type { RunPath, RunState, RunStepper } from './runStepper.js'
 
 /** A goal that stays pending is reported only if it also does in this many recovery phases with other choices. */
@@ -22,6 +22,8 @@ const maxWaitsInDoubt = 40
 const maxStarvingWaits = 16
 /** Shrinking stops after this many steps, or once its uncached steps have visited this many values. */
 const shrinkingLimits = { steps: 300_000, values: 100_000 }
+/** A loop with rising counters gets this share of its confirmation before it is shrunk, and the whole afterwards. */
+const firstConfirmationShare = 1 / 20
 
 export class StuckRuns implements StallFindings {
   readonly violations = new Map<string, StuckPath>()
@@ -29,6 +31,10 @@ export class StuckRuns implements StallFindings {
   /** The properties whose goal was still pending after a recovery phase, although no loop was proved. */
   readonly inDoubt = new Set<string>()
   isRecovering = false
+  /** Whether a liveness violation is being confirmed or shrunk. */
+  isConcluding = false
+  /** The properties for which a loop was shrunk in vain. Their later loops are fully confirmed first. */
+  readonly #withLateLimit = new Set<string>()
   readonly #recoveryPhases: RecoveryPhases
   readonly #visitedInRecovery = new Map<Luck, Set<number>[]>()
   readonly #visitedInStarvingRecovery: Set<number>[] = []
@@ -40,11 +46,6 @@ export class StuckRuns implements StallFindings {
 
   get hasGoals(): boolean {
     return this.stepper.goals.all.length > 0
-  }
-
-  /** Whether a liveness violation is being confirmed or shrunk. */
-  get isConcluding(): boolean {
-    return this.#recoveryPhases.loops.isConfirming || this.violations.size > this.stepper.search.livenessViolations.size
   }
 
   get work(): number {
@@ -74,13 +75,17 @@ export class StuckRuns implements StallFindings {
       if (this.violations.has(property)) continue
       const waits = this.inDoubt.has(property) ? maxWaitsInDoubt : undefined
       const known = (getOrMake(this.#visitedInRecovery, luck, (): Set<number>[] => [])[index] ??= new Set())
-      let outcome = yield* this.#recoveryPhases.run(index, point, luck, { waits, known })
+      const recover = (choices: Luck, limits: RecoveryLimits) => {
+        const conclude = (found: StuckRun) => this.#conclude(index, found, luck, limits.isStarving === true)
+        return this.#recoveryPhases.run(index, point, choices, { ...limits, conclude })
+      }
+      let outcome = yield* recover(luck, { waits, known })
       for (
         let count = 0;
         !waits && isStall(outcome) && outcome.milliseconds !== undefined && count < stallConfirmationPhases;
         count++
       )
-        outcome = yield* this.#recoveryPhases.run(index, point, this.#confirmationChoices, {})
+        outcome = yield* recover(this.#confirmationChoices, {})
       if (!waits && isStall(outcome)) {
         const { milliseconds, end = point.trail } = outcome
         this.inDoubt.add(property)
@@ -96,10 +101,9 @@ export class StuckRuns implements StallFindings {
           known: (this.#visitedInStarvingRecovery[index] ??= new Set()),
           isStarving,
         }
-        outcome = yield* this.#recoveryPhases.run(index, point, luck, limits)
+        outcome = yield* recover(luck, limits)
       }
       if (!isStuck(outcome)) continue
-      yield* this.#shrinkStuckRun(index, outcome, luck, isStarving)
       search.recordLivenessViolation(property)
       search.stopped ||= !search.complete
     }
@@ -133,14 +137,44 @@ export class StuckRuns implements StallFindings {
     return queue.length > 0 && fairness.deliveries !== 'strong' && (network.unhandled === 'keep' || mayCrashForever)
   }
 
-  /** Shrinks a stuck run by dropping steps, as long as a recovery phase after the remaining steps gets stuck sooner. */
-  *#shrinkStuckRun(index: number, found: StuckRun, luck: Luck, isStarving: boolean): Generator<void, void> {
+  /** Shrinks and confirms a stuck run, and records the violation. @returns `undefined` if its loop ends after all */
+  *#conclude(index: number, found: StuckRun, luck: Luck, isStarving: boolean): Generator<void, StuckRun | undefined> {
+    const goal = this.stepper.goals.all[index]
+    const phases = this.#recoveryPhases
+    let confirmed: StuckRun | undefined
+    this.isConcluding = true
+    if (yield* phases.confirm(goal, found, this.#withLateLimit.has(goal.property) ? 1 : firstConfirmationShare)) {
+      const candidates = yield* this.#shrink(index, found, luck, isStarving)
+      for (const run of candidates) if (!confirmed && (yield* phases.confirm(goal, run))) confirmed = run
+      if (confirmed) {
+        this.#record(goal, confirmed)
+        this.#record(goal, yield* phases.withEarliestLoop(goal, confirmed))
+      } else this.#withLateLimit.add(goal.property)
+    }
+    this.isConcluding = false
+    return confirmed
+  }
+
+  /** Keeps the shorter of two violations. */
+  #record(goal: LivenessGoal, run: StuckRun): void {
+    const known = this.violations.get(goal.property)
+    if (!known || run.end.length < known.stem.length + known.loop.length)
+      this.violations.set(goal.property, violationOf(goal, run))
+  }
+
+  /**
+   * Shrinks a stuck run by dropping steps, as long as a recovery phase after the remaining steps gets stuck sooner. A
+   * run without rising counters needs no confirmation, so it is recorded at once, in case the check is interrupted.
+   *
+   * @returns the runs to confirm, the shortest first
+   */
+  *#shrink(index: number, found: StuckRun, luck: Luck, isStarving: boolean): Generator<void, Set<StuckRun>> {
     const { goals, search, model } = this.stepper
     const goal = goals.all[index]
     const [visits, generated] = [model.values.visits, search.generated]
-    let best = found
+    let [best, fallback] = [found, found]
     let [first, ...steps] = chainTo(best.stem)
-    this.violations.set(goal.property, violationOf(goal, best))
+    if (!best.recurrence.rising) this.#record(goal, best)
     for (const rest of shorterLists(() => steps, 'thorough')) {
       if (model.values.visits > visits + shrinkingLimits.values) break
       if (search.generated > generated + shrinkingLimits.steps) break
@@ -150,14 +184,11 @@ export class StuckRuns implements StallFindings {
       if (!isStuck(outcome)) continue
       best = outcome
       steps = chainTo(best.stem).slice(1)
-      if (!best.recurrence.rising) this.violations.set(goal.property, violationOf(goal, best))
+      if (best.recurrence.rising) continue
+      fallback = best
+      this.#record(goal, best)
     }
-    if (best !== found && !(yield* this.#recoveryPhases.confirm(goal, best))) best = found
-    // Keep the violation that is already recorded if it is shorter, as a run without rising counters may be.
-    const shown = this.violations.get(goal.property)!
-    const earliest = yield* this.#recoveryPhases.withEarliestLoop(goal, best)
-    if (earliest.end.length < shown.stem.length + shown.loop.length)
-      this.violations.set(goal.property, violationOf(goal, earliest))
+    return new Set([best, fallback])
   }
 
   /** Replays steps from an initial state, skipping those that are not enabled. */

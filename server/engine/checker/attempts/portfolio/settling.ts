@@ -30,7 +30,8 @@ const maxAcceptedLassoSteps = 100
 export const settledBy = ({ evidence }: PortfolioEntry): Evidence[] => evidence.filter(({ isFallback }) => !isFallback)
 
 /** True if a strategy's verdict is final, in that no later search can overturn it. */
-export function isFinal({ found, source, isGuess }: Evidence, entry: PortfolioEntry, pause: PausedSearch): boolean {
+export function isFinal(evidence: Evidence, entry: PortfolioEntry, pause: PausedSearch): boolean {
+  const { found, source, isGuess, rounds } = evidence
   const { row, strategy } = entry
   const { attempt } = pause
   const { verdict, trace } = found
@@ -39,10 +40,13 @@ export function isFinal({ found, source, isGuess }: Evidence, entry: PortfolioEn
   if (source.attempt.observations.isRounded) return false
   // A run with more messages than the bound allows is dropped if `within` turns out to read their contents.
   if (strategy.proves && attempt.observations.borders.read !== undefined) return false
-  // A complete search may refute a loop with rising counters, which is only conjectured to repeat.
-  if (trace.raised && (attempt.protocol.within || mayFinish(pause))) return false
-  return !(isGuess && mayFinish(pause))
+  if (trace.raised && mayRefuteRisingLoop(pause, rounds)) return false
+  return !(isGuess && mayFinish(pause, rounds))
 }
+
+/** A complete search may refute a loop with rising counters, which is only conjectured to repeat. */
+export const mayRefuteRisingLoop = (pause: PausedSearch, rounds?: number): boolean =>
+  pause.attempt.protocol.within !== undefined || mayFinish(pause, rounds)
 
 /** Finds a strategy whose evidence makes the full search unnecessary. @param last the strategy that ran last */
 export function decidingStrategyAmong(
@@ -54,7 +58,7 @@ export function decidingStrategyAmong(
   const { properties } = attempt.protocol
   const awaited = awaitedNames(attempt.protocol)
   const firmEvidenceOf = (entry: PortfolioEntry) =>
-    settledBy(entry).filter(({ isGuess }) => !(isGuess && mayFinish(pause)))
+    settledBy(entry).filter(({ isGuess, rounds }) => !(isGuess && mayFinish(pause, rounds)))
   const [all, firm] = [entries.flatMap(settledBy), entries.flatMap(firmEvidenceOf)]
   const isSettled = (name: string) =>
     isFound(search, name) || firm.some(({ property, found }) => property === name && isShortEnough(found, pause))
@@ -83,12 +87,20 @@ export function replacementBy({ strategy, evidence }: PortfolioEntry): Evidence[
   return isAccepted && attempt && report ? { attempt, report } : undefined
 }
 
-/** True if the full search may still finish cheaply, which rules out exponential growth and growing networks. */
-const mayFinish = ({ search, profile, attempt: { thresholds } }: PausedSearch): boolean =>
-  !profile.isSample &&
-  workOf(search.countsNow()) < maxTurnsToRefuteConjecture * thresholds.portion &&
-  !growsExponentially(profile, thresholds) &&
-  !doMessagesGrow(profile)
+/**
+ * True if the full search may still finish cheaply, which rules out exponential growth and growing networks.
+ *
+ * @param rounds of a loop that have each raised a counter. The search needs about as many levels to get past them.
+ */
+function mayFinish({ search, profile, attempt: { thresholds } }: PausedSearch, rounds = 0): boolean {
+  if (profile.isSample || growsExponentially(profile, thresholds) || doMessagesGrow(profile)) return false
+  const { states, levels } = profile
+  // Take the smaller estimate, because the levels may be narrow once only the loop is left.
+  const [before, last] = [0, 0, ...search.levelEnds.slice(-2)].slice(-2)
+  const levelSize = Math.min(states / levels, last - before)
+  const expectedStates = states + levelSize * Math.max(0, rounds - levels)
+  return (workOf(search.countsNow()) * expectedStates) / states < maxTurnsToRefuteConjecture * thresholds.portion
+}
 
 /** True if a strategy's trace is acceptable. False if breadth-first search can cheaply find a shorter trace. */
 function isShortEnough({ trace }: PropertyReport, { search, profile, attempt: { thresholds } }: PausedSearch): boolean {

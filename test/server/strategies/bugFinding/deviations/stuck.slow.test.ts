@@ -261,6 +261,17 @@ test('a state of the counterexample is not listed as never entered', async () =>
   assert.deepEqual([verdictOf(report), report.vacuity.states], ['violated', ['a: done']])
 })
 
+test('a loop that ends only after it was shrunk hides no dead end behind it', async () => {
+  const giveUp = { guard: ({ context }) => context.tries * 7 === 840, target: 'idle' }
+  // With ten steps in a round, the first confirmation takes 100 rounds.
+  const entry = Array.from({ length: 9 }, () => send('b1', { type: 'ping' }))
+  const nodes = { a: worker({ entry, after: { 10: [giveUp, retry] } } as Config, { idle: {} }), b: node() }
+  const { raised, steps } = violationIn(
+    await searchAlone(modelOf({ nodes }, finishes), searchesForBugs.mishaps, 400_000),
+  )
+  assert.deepEqual([raised, steps.length], [undefined, 1210])
+})
+
 longTest('a search that can finish overrides a loop that has lasted for long', async () => {
   const model = modelOf({ nodes: { a: retriesUntil((tries) => tries * 1000 === 25_000_000) } }, finishes)
   assert.equal(verdictOf(await searchAlone(model, searchesForBugs.mishaps, 100_000)), 'violated')
