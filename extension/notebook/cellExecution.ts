@@ -3,7 +3,13 @@ import { l10n, type NotebookCell, type NotebookCellExecution, NotebookCellOutput
 import type { ViewerCommand } from '../../server/common/editor/viewer.js'
 import type { CheckTable } from '../../server/common/report/checkTable.js'
 import { type CellOutput, liveMime, type OutputKind, outputKinds } from '../../server/common/report/output.js'
-import { type EarlyOutput, isSimulating, type Progress } from '../../server/common/report/progress.js'
+import {
+  type EarlyOutput,
+  hasVerdicts,
+  isSimulating,
+  type Progress,
+  verdictsIn,
+} from '../../server/common/report/progress.js'
 import type { CheckProgress } from '../../server/common/report/report.js'
 import { earlyKey, suspicionKey } from '../../server/common/wording/blocks/early.js'
 import type { OutputOrigin } from '../traces/selectedTrace.js'
@@ -96,7 +102,7 @@ export class CellExecution {
     if ('table' in progress) return this.#showTable(progress.table)
     // The progress of a row only goes to the status bar.
     if (this.#table) return true
-    if ('verdicts' in progress || 'report' in progress) return this.#showCheck(progress)
+    if ('report' in progress || hasVerdicts(progress)) return this.#showCheck(progress)
     // Another call of the cell must not hide them.
     if (this.#early) return true
     const uri = this.cell.document.uri.toString()
@@ -117,7 +123,8 @@ export class CellExecution {
 
   /** Renders again only for a new verdict, because the user may be stepping through a counterexample. */
   #showCheck(progress: CheckProgress): true {
-    const { protocol, verdicts = {}, suspicions, report } = progress
+    const { protocol, suspicions, report } = progress
+    const verdicts = verdictsIn(progress)
     const known = this.#early
     if (known && known.protocol !== protocol) return true
     const [cell, status] = [this.cell.document.uri.toString(), statusText(progress)]

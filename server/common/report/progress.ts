@@ -50,6 +50,15 @@ export interface EarlyOutput {
   readonly hasEnded?: true
 }
 
+/** All verdicts that a running check can show. */
+export const verdictsIn = ({ verdicts, provisional }: CheckProgress): EarlyOutput['verdicts'] => ({
+  ...verdicts,
+  ...provisional,
+})
+
+export const hasVerdicts = (progress: Progress): progress is CheckProgress =>
+  'verdicts' in progress || 'provisional' in progress
+
 export const isSimulating = (progress: Progress): progress is SimulationProgress => 'eventsPerSecond' in progress
 
 export const isFollowing = (progress: Progress): progress is LogProgress => 'entries' in progress

@@ -55,6 +55,8 @@ export interface PropertyReport {
   readonly asExpected: boolean
   /** Only in the editor: an edit has made the property hold, and `expect` still says `violated`. */
   readonly isFixed?: true
+  /** Set on the entries of a progress report's `provisional`. */
+  readonly isProvisional?: true
   /** The counterexample of a violation, or the witness of a `reachable` that holds. */
   readonly trace?: Trace
   /** Runs to other dead ends; with `everyFailure`, to the other places that throw, hang or break an invariant. */
@@ -409,6 +411,11 @@ export interface CheckProgress {
    * later report, and the check's report may have a shorter one. Only that report says whether a `holds` tests anything.
    */
   readonly verdicts?: { readonly [name: string]: PropertyReport }
+  /**
+   * The violations that have no trace in `verdicts` yet, once the check has run for a quarter of a second. Each has its
+   * counterexample as it was found: confirmed, but neither shortened nor explained.
+   */
+  readonly provisional?: { readonly [name: string]: PropertyReport }
   /** The runs that may be stuck, of the properties that are still open. They come together with `verdicts`. */
   readonly suspicions?: CheckReport['suspicions']
   /**

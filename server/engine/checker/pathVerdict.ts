@@ -48,17 +48,12 @@ export function* pathVerdict(
   }
   const violation = violations.find(({ property }) => property === name)
   if (violation) {
-    const hasStem = hasFromPrefix(search) || violation.stem.length > 1
-    const repeated = violation.loop.length
-    const lead = repeated
-      ? `The last ${repeated === 1 ? 'step repeats' : `${repeated} steps repeat`} forever`
-      : `${hasStem ? 'In the last state' : 'In the initial state'} nothing more needs to happen`
-    const text = `${lead}, and ${consequences[demand](name)}.`
-    const fair = repeated && fairRuns ? ` This run is fair: ${fairRuns}.` : ''
+    const text = lassoText(search, violation)
+    const fair = violation.loop.length > 0 && fairRuns ? ` This run is fair: ${fairRuns}.` : ''
     const luck = luckText(search, fairness, violation, isUncut())
     const isShortest = search.shortest && isUncut() && !search.model.relative?.gaps?.areMet
     const trace = yield* traceWriter().lassoTraceOf(search, violation, text, isShortest)
-    const length = hasStem ? distanceText(trace) : ''
+    const length = hasStem(search, violation) ? distanceText(trace) : ''
     return {
       verdict: 'violated',
       text: `${text}${fair}${length}${luck}${risingCountersText(violation)}${roundingText(search)}${assumed}`,
@@ -85,7 +80,19 @@ export function* pathVerdict(
   }
 }
 
-function risingCountersText({ recurrence }: FairViolation): string {
+const hasStem = (search: Search, { stem }: FairViolation): boolean => hasFromPrefix(search) || stem.length > 1
+
+/** The sentence that says how a lasso violates its property. */
+export function lassoText(search: Search, violation: FairViolation): string {
+  const { property, loop } = violation
+  const lead =
+    loop.length > 0
+      ? `The last ${loop.length === 1 ? 'step repeats' : `${loop.length} steps repeat`} forever`
+      : `${hasStem(search, violation) ? 'In the last state' : 'In the initial state'} nothing more needs to happen`
+  return `${lead}, and ${consequences[propertyOf(search.model.protocol, property)!.demand!](property)}.`
+}
+
+export function risingCountersText({ recurrence }: FairViolation): string {
   const keys = recurrence?.rising?.keys
   if (!keys) return ''
   const change =

@@ -7,6 +7,7 @@ export { fitsAction, fitsChoices, fitsEvent, fitsState, messageOf, nodeKeys } fr
 export { Followed, type FollowedRun, type Following, type Middle, type TakenStep } from './followed.js'
 export { type FirstSteps, firstStepsOf, startingFrom } from './from.js'
 export { type HiddenSteps, hiddenStepsOf, unnoticed } from './hiddenSteps.js'
+export { RunsLike, type StoredStep } from './likeRun.js'
 export { keyOf, keyOfStep, narrowStartsToSteps, narrowStartsToTraces, startsOf } from './likeTrace.js'
 export { asGivenRun, asRunStep, type NearestRun, nearestRun } from './nearest.js'
 export { pathsFrom, runsShownBy, type TakenRun, type Transition, transitionsOf } from './retake.js'

@@ -162,30 +162,72 @@ export function* lassoTraceOf(
   const start = replay.messages.now()
   const round = left.length > 0 ? [] : yield* replay.follow(loop)
   const trace = { ...before, steps: [...before.steps, ...round] }
-  const rising = recurrence?.rising
   const rest = [...left, ...loop.slice(round.length)]
   const changes = round.flatMap((step) => Object.values(step.changes).flat())
   const isRaised = (key: string) => rest.length > 0 || changes.some(({ path }) => path.split(/\W/).includes(key))
-  const keys = rising?.keys ?? search.model.protocol.growing?.keys.filter(isRaised) ?? []
+  const keys = recurrence?.rising?.keys ?? search.model.protocol.growing?.keys.filter(isRaised) ?? []
   const raised = keys.length > 0 && { raised: keys }
   if (rest.length > 0) return { ...(yield* endOf(replay, trace, rest)), ...raised }
+  const repeated = closedLoop(replay, start, { stem, loop, recurrence })
+  const lasso = withHistory(replay, { ...trace, ...raised, ...repeated })
+  return yield* explained(replay, lasso, (reasoned) => lassoStall(reasoned, repeated.loop))
+}
+
+type Lasso = Pick<FairViolation, 'stem' | 'loop'> & { readonly recurrence?: FairViolation['recurrence'] }
+
+/**
+ * The fields of a trace that describe the loop which a replay has just taken.
+ *
+ * @param start the messages that were in flight before the loop
+ * @throws ProtocolError if the loop does not return to its first state
+ */
+function closedLoop(
+  replay: Replay,
+  start: ReturnType<MessagesInFlight['now']>,
+  { stem, loop, recurrence }: Lasso,
+): Pick<Trace, 'deadLetters' | 'renewed'> & { readonly loop: number } {
+  const { model, messages } = replay
   const states = replay.states.slice(-loop.length - 1)
-  const staysDown = (node: number) => states.every(({ locals }) => isDownForever(search.model, locals[node]))
+  const staysDown = (node: number) => states.every(({ locals }) => isDownForever(model, locals[node]))
   const mayPileUp = (node: number) => recurrence?.backlogs.includes(node) ?? staysDown(node)
-  const renewed = replay.messages.renewed(start, mayPileUp, rising?.numbers)
+  const renewed = messages.renewed(start, mayPileUp, recurrence?.rising?.numbers)
   // With dead letters, the loop ends in another state, whose messages have just been compared.
   const returns = loop.at(-1)?.to === stem.at(-1) || areEqual(states[0].locals, states[loop.length].locals)
-  if (!renewed || !(returns || rising)) {
-    throw new ProtocolError(`"${search.model.protocol.name}": the loop of the counterexample does not close.`)
-  }
-  const repeated = {
-    ...raised,
-    ...(replay.messages.now().flat().length > start.flat().length && { deadLetters: true as const }),
+  if (!renewed || !(returns || recurrence?.rising))
+    throw new ProtocolError(`"${model.protocol.name}": the loop of the counterexample does not close.`)
+  return {
+    ...(messages.now().flat().length > start.flat().length && { deadLetters: true }),
     loop: replay.given.length + stem.length - 1,
     ...(Object.keys(renewed).length > 0 && { renewed }),
   }
-  const lasso = withHistory(replay, { ...trace, ...repeated })
-  return yield* explained(replay, lasso, (reasoned) => lassoStall(reasoned, repeated.loop))
+}
+
+/**
+ * Trace of a violation that has only its steps: it claims neither to be short, nor to know a cause.
+ *
+ * @param lasso the path of which the run is a copy, if it ends in a loop
+ */
+export function* bareTraceOf(
+  search: ReplayableStates,
+  property: string,
+  { start, steps: moves }: { readonly start: number; readonly steps: readonly Move[] },
+  text: string,
+  lasso?: FairViolation,
+): Generator<undefined, Trace> {
+  const replay = new Replay(search, property)
+  replay.instance = lasso?.instance
+  const initial = replay.initial(start)
+  const steps = [...replay.given]
+  let beforeLoop = replay.messages.now()
+  for (const [index, move] of moves.entries()) {
+    steps.push(replay.move(move, false))
+    if (index + 2 === lasso?.stem.length) beforeLoop = replay.messages.now()
+    yield
+  }
+  const raised = lasso?.recurrence?.rising?.keys
+  const run = { ...lanesOf(search.model.protocol), initial, steps, ...(raised?.length && { raised }) }
+  const trace: Trace = { purpose: 'violation', property, text, shortest: false, ...run }
+  return withGivenSteps(replay, withHistory(replay, { ...trace, ...(lasso && closedLoop(replay, beforeLoop, lasso)) }))
 }
 
 /** Trace of a run that violates `alwaysPossible`. For the parameters, see {@link lassoTraceOf}. */

@@ -8,6 +8,7 @@ export { Pictures } from './pictures.js'
 export { withDeadlineReason } from './reason/reason.js'
 export { untriedFairnessIn } from './reason/untriedFairness.js'
 export {
+  bareTraceOf,
   explained,
   lassoTraceOf,
   plainTraceOf,

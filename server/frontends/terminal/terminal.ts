@@ -3,7 +3,7 @@
 import { type CheckTable, hasEnded } from '../../common/report/checkTable.js'
 import { type CellOutput, isNotice, type OutputKind, type Reports } from '../../common/report/output.js'
 import { isFollowing, isSimulating, type Progress } from '../../common/report/progress.js'
-import type { CheckProgress, CheckReport } from '../../common/report/report.js'
+import type { CheckProgress, CheckReport, PropertyReport } from '../../common/report/report.js'
 import type { SimulationReport } from '../../common/report/simulation/simulation.js'
 import type { Trace } from '../../common/report/trace/trace.js'
 import { identityOf } from '../../common/report/trace/traceIdentity.js'
@@ -50,6 +50,8 @@ export interface Output {
   readonly isTTY?: boolean
   /** Width of the terminal, in characters. */
   readonly columns?: number
+  /** Height of the terminal, in lines. */
+  readonly rows?: number
   write(text: string): unknown
 }
 
@@ -93,6 +95,7 @@ const eraseLine = '\r\x1b[K'
 const lineUp = '\x1b[A'
 
 const minColumns = 60
+const defaultRows = 24
 
 /** By then, a check has most of its evidence. */
 const reportAfterSeconds = 8
@@ -123,6 +126,8 @@ export class Terminal {
   #waiting: { readonly table: CheckTable; readonly since: number } | undefined
   /** The verdicts of running checks that are printed, by their `earlyKey`. */
   readonly #early = new Map<string, { readonly protocol: string; readonly trace: Trace | undefined }>()
+  /** The counterexamples of each running check that are still to be shortened and explained. */
+  readonly #provisional = new Map<string, { readonly place: string; readonly verdicts: [string, PropertyReport][] }>()
 
   /**
    * @param colours false if the user wants no colours
@@ -168,8 +173,14 @@ export class Terminal {
     }
   }
 
-  /** Prints the verdicts that a running check has newly found. @param place `file:line` of the cell */
-  earlyVerdicts(place: string, { protocol, verdicts = {}, suspicions = [] }: CheckProgress): void {
+  /**
+   * Prints the verdicts that a running check has newly found. A provisional counterexample is shown only with the
+   * progress, which its final form erases.
+   *
+   * @param place `file:line` of the cell
+   */
+  earlyVerdicts(place: string, { protocol, verdicts = {}, provisional = {}, suspicions = [] }: CheckProgress): void {
+    this.#provisional.set(protocol, { place, verdicts: Object.entries(provisional) })
     const news = Object.entries(verdicts).filter(([name, found]) => !this.#early.has(earlyKey(protocol, name, found)))
     const warnings = suspicions.filter((trace) => !this.#early.has(suspicionKey(protocol, trace)))
     if (news.length + warnings.length === 0) return
@@ -195,6 +206,7 @@ export class Terminal {
   /** Is called when a final report has arrived, even if this terminal does not print it. */
   forgetReportsSoFar(): void {
     this.#soFar.clear()
+    this.#provisional.clear()
   }
 
   /** Prints a running table once its verdicts have waited long for another row. See {@link reportSoFar}. */
@@ -209,19 +221,31 @@ export class Terminal {
 
   /** Prints what is known of the checks that have ended without a report. */
   cellEnded(): void {
-    for (const { place, report } of this.#soFar.values()) {
+    const layout = this.#layout()
+    const known = [
+      ...this.#provisionalTexts(layout),
+      ...[...this.#soFar.values()].map(({ place, report }) => ({ place, text: undecidedText(report, layout) })),
+    ]
+    for (const { place, text } of known) {
       const lead = this.#style.dim(`${place}: the check has ended without a report. Until then:`)
-      this.#print(this.#out, `${lead}\n${undecidedText(report, this.#layout())}\n\n`)
+      this.#print(this.#out, `${lead}\n${text}\n\n`)
     }
-    this.#soFar.clear()
+    this.forgetReportsSoFar()
     this.#waiting = undefined
     this.#early.clear()
     this.#reported.clear()
   }
 
+  #provisionalTexts(layout: Layout): { readonly place: string; readonly text: string }[] {
+    return [...this.#provisional].flatMap(([protocol, { place, verdicts }]) =>
+      verdicts.map(([name, found]) => ({ place, text: earlyText(protocol, name, found, layout) })),
+    )
+  }
+
   #checkText(place: string, report: CheckReport): string {
     this.#reported.delete(report.protocol)
     this.#soFar.delete(report.protocol)
+    this.#provisional.delete(report.protocol)
     const own = [...this.#early].filter(([, { protocol }]) => protocol === report.protocol)
     for (const [key] of own) this.#early.delete(key)
     const isPrinted = (other: Trace) =>
@@ -287,8 +311,19 @@ export class Terminal {
       lines.push(
         ...wrap(`${ending} Press Ctrl-C for a report of what is known.`, width, '  ').map((line) => cut(line, width)),
       )
+    lines.unshift(...this.#provisionalLines(width, (this.#errors.rows || defaultRows) - 1 - lines.length))
     this.#errors.write(this.#eraseProgress + lines.join('\n'))
     this.#progressLines = lines.length
+  }
+
+  /** Lines that have scrolled off the screen could not be erased, so a tall text loses its middle. */
+  #provisionalLines(width: number, height: number): string[] {
+    const texts = this.#provisionalTexts({ style: plain, width: Math.min(widest, width), verbose: false })
+    const lines = texts.flatMap(({ text }) => [...printableLines(text).split('\n'), ''])
+    const half = Math.floor((height - 1) / 2)
+    const fitting =
+      lines.length <= height ? lines : half > 0 ? [...lines.slice(0, half), '⋮', ...lines.slice(-half)] : []
+    return fitting.map((line) => cut(line, width))
   }
 
   get #eraseProgress(): string {

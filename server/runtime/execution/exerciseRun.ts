@@ -2,7 +2,7 @@
 
 import type { ExerciseReport } from '../../common/report/exercise.js'
 import type { CellOutput, ReportOutput } from '../../common/report/output.js'
-import type { Progress } from '../../common/report/progress.js'
+import { hasVerdicts, type Progress } from '../../common/report/progress.js'
 import { textOfReport } from '../../common/text/index.js'
 
 /** What a value such as `{ right: true }` says about an answer; `undefined` for any other output. */
@@ -47,7 +47,7 @@ export class ExerciseRun {
 /** The early verdicts of a running check would be shown as failures, so an exercise waits for the report. A table shows them without colour. */
 export function withoutEarlyVerdicts(progress: Progress): Progress {
   if ('table' in progress) return { ...progress, table: { ...progress.table, inExercise: true } }
-  if (!('verdicts' in progress)) return progress
-  const { verdicts: _, suspicions: __, ...rest } = progress
+  if (!hasVerdicts(progress)) return progress
+  const { verdicts: _, suspicions: __, provisional: ___, ...rest } = progress
   return rest
 }

@@ -28,5 +28,5 @@ function look(verdicts: CheckReport['properties'], hasEnded: boolean): void {
   process.exit()
 }
 
-const progress = ({ verdicts = {} }: CheckProgress): void => look(verdicts, false)
+const progress = ({ verdicts, provisional }: CheckProgress): void => look({ ...verdicts, ...provisional }, false)
 look((await check(protocol, { only, seed: Number(seed), threads: 1, progress })).properties, true)

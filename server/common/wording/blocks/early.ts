@@ -8,11 +8,13 @@ import type { Heading } from './block.js'
 
 /** A `holds` has no check mark yet, because only the report knows whether it has tested anything. */
 export function earlyHeading(protocol: string, name: string, property: PropertyReport): Heading {
-  const { kind, verdict, asExpected, trace } = property
+  const { kind, verdict, asExpected, trace, isProvisional } = property
   const isViolated = verdict === 'violated'
   const { isGoal } = traitsOf(kind)
   const pending = isViolated
-    ? !trace && !isGoal && l10n.t('the counterexample follows')
+    ? isProvisional
+      ? l10n.t('not yet shortened or explained')
+      : !trace && !isGoal && l10n.t('the counterexample follows')
     : !isGoal && l10n.t('may yet be vacuous')
   return {
     type: 'heading',
@@ -28,7 +30,7 @@ export const counterexampleOf = ({ verdict, trace }: PropertyReport): PropertyRe
 
 /** Changes whenever there is more to show of a verdict. */
 export const earlyKey = (protocol: string, name: string, property: PropertyReport): string =>
-  JSON.stringify([protocol, name, counterexampleOf(property) !== undefined])
+  JSON.stringify([protocol, name, counterexampleOf(property) !== undefined, property.isProvisional])
 
 export const suspicionHeading = (protocol: string, { property }: Trace): Heading => ({
   type: 'heading',

@@ -4,7 +4,15 @@ import type { Assumption } from '../../../common/report/assumptions.js'
 import type { CheckReport } from '../../../common/report/report.js'
 import { withAssumptions } from '../../../common/wording/assumptions.js'
 import { hurriedBy, inTask, isLateFor, pure, type SliceRunner, unlessInterrupted } from '../../confinement/index.js'
-import { type Advisor, auditSearch, blindSpotsOf, type Ended, Liveness, type SearchRunner } from '../../search/index.js'
+import {
+  type Advisor,
+  auditSearch,
+  blindSpotsOf,
+  type Ended,
+  type FairViolation,
+  Liveness,
+  type SearchRunner,
+} from '../../search/index.js'
 import { clockOf, isLoosened } from '../../semantics/index.js'
 import { loadTraceWriter, placeOf } from '../../traces/index.js'
 import { examineWith } from '../audit.js'
@@ -22,6 +30,7 @@ import { shortHorizonText, withHorizonAdvice } from './shortHorizon.js'
 
 /**
  * @param speculate runs one slice of a probe under a timeout
+ * @param show is offered the runs before they are shortened, and again before they are explained
  * @returns the report, and `isFinished`, which is false if a later check could resume this search
  */
 export async function concludeSearch(
@@ -30,8 +39,10 @@ export async function concludeSearch(
   ended: Ended | undefined,
   attempt: Attempt,
   speculate: SliceRunner,
+  show: (lassos: readonly FairViolation[]) => Promise<void>,
 ) {
   const { search, options } = runner
+  await show([])
   if (!ended) await inTask(() => pure(() => auditSearch(search)))
   const isUnseen = options.untilViolation
   const advice = isUnseen || runner.isSuperseded || attempt.turns ? undefined : await sizeAdviceOn(runner)
@@ -42,6 +53,7 @@ export async function concludeSearch(
   const cut = ended === 'cancelled' ? ended : await paths.judge(liveness)
   const { seconds } = runner
   const runs = isUnseen || isLoosened(attempt.protocol) ? new Map() : await shownRuns(runner)
+  await show(liveness.violations)
   const early = {
     search: ended,
     paths: cut,

@@ -1,18 +1,27 @@
 /**
  * Collects the verdicts that are already final while a check is running, for its progress reports. Building a trace
- * computes steps, which would disturb the search's ids and work counts, so a second search finds the counterexample
- * again.
+ * computes steps, which would disturb the search's ids and work counts. So a counterexample is first copied to a new
+ * model, which gives a provisional trace, and later a second search finds it again to shorten and explain it.
  */
 
 import { mapValues, omit } from 'es-toolkit'
 import type { Hint } from '../../../common/report/hints.js'
 import { traitsOf } from '../../../common/report/propertyKinds.js'
 import type { CheckProgress, CheckReport, PropertyReport } from '../../../common/report/report.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
 import { now } from '../../confinement/index.js'
-import { awaitedNames, declaredNames } from '../../properties/index.js'
-import { defaultMemory, type Search, type SearchRunner, unprepared, workOf } from '../../search/index.js'
-import type { Draft } from '../gate/draft.js'
-import { type Attempt, forProtocol, withOnlyProperties } from './attempt.js'
+import { awaitedNames, declaredNames, type Finding } from '../../properties/index.js'
+import {
+  defaultMemory,
+  type FairViolation,
+  type Search,
+  type SearchRunner,
+  unprepared,
+  workOf,
+} from '../../search/index.js'
+import { isUnexplained } from '../../traces/index.js'
+import type { Draft, DraftVerdict } from '../gate/draft.js'
+import { type Attempt, forProtocol, unlessTimedOut, withOnlyProperties } from './attempt.js'
 import { areTracesFinal, isAbsenceFinal } from './finality.js'
 import { isIgnorableError } from './ignorableErrors.js'
 import type { LivenessPasses } from './livenessPasses.js'
@@ -45,6 +54,10 @@ interface ProgressAtFinding {
 export class EarlyVerdicts {
   readonly #startedAtMs = now()
   readonly #verdicts: Record<string, PropertyReport> = {}
+  readonly #provisionalVerdicts: Record<string, PropertyReport> = {}
+  /** The properties for which a provisional trace has been tried. */
+  readonly #triedNames = new Set<string>()
+  #isPublishing = false
   #suspectedStalls: Portfolio['suspicions'] = []
   #progressAtFinding = new Map<string, ProgressAtFinding>()
   #mainSearch: MainSearch | undefined
@@ -59,19 +72,28 @@ export class EarlyVerdicts {
     readonly repeat: (attempt: Attempt) => Promise<CheckReport>,
   ) {}
 
-  /** The verdicts for a progress report. A young check has none, unless a counterexample is ready to be shown. */
-  get progress(): Pick<CheckProgress, 'verdicts' | 'suspicions'> {
-    const suspicions = this.#suspectedStalls.filter(({ property }) => !this.#verdicts[property!])
+  /** The verdicts for a progress report. */
+  get progress(): Pick<CheckProgress, 'verdicts' | 'suspicions' | 'provisional'> {
+    const published = this.#published
+    const provisional = Object.entries(this.#provisionalVerdicts)
+      .filter(([name]) => !published.verdicts?.[name]?.trace)
+      .map(([name, found]) => [name, { ...found, isProvisional: true }])
+    return provisional.length > 0 ? { ...published, provisional: Object.fromEntries(provisional) } : published
+  }
+
+  /** A young check has no verdicts, unless a counterexample is explained already. */
+  get #published(): Pick<CheckProgress, 'verdicts' | 'suspicions'> {
+    const suspicions = this.#suspectedStalls.filter(({ property }) => !this.#hasVerdictOn(property!))
     const hasCounterexample = Object.values(this.#verdicts).some(
       ({ verdict, trace }) => verdict === 'violated' && trace,
     )
-    const isDue =
+    this.#isPublishing ||=
       this.#isLongRunning ||
       (hasCounterexample &&
         this.#hasDoneMinimumWork &&
         this.open.size > 0 &&
         Number.isFinite(this.first.thresholds.earlySeconds))
-    if (!isDue || Object.keys(this.#verdicts).length + suspicions.length === 0) return {}
+    if (!this.#isPublishing || Object.keys(this.#verdicts).length + suspicions.length === 0) return {}
     const isShort = ({ trace }: PropertyReport) => !trace || trace.steps.length <= maxEarlyTraceSteps
     return {
       verdicts: mapValues(this.#verdicts, (found) => (isShort(found) ? found : omit(found, ['trace']))),
@@ -85,7 +107,7 @@ export class EarlyVerdicts {
     const search = this.#mainSearch?.runner.search
     const isSample = options.order !== undefined && !options.order.endsWith('-first')
     const isOpen = (name: string) =>
-      !this.#verdicts[name] &&
+      !this.#hasVerdictOn(name) &&
       !this.#namesWithVerdict.has(name) &&
       !this.#portfolio?.hasVerdictOn(name) &&
       !(search && isFound(search, name))
@@ -104,8 +126,16 @@ export class EarlyVerdicts {
     )
   }
 
+  #hasVerdictOn(name: string): boolean {
+    return Object.hasOwn(this.#verdicts, name) || Object.hasOwn(this.#provisionalVerdicts, name)
+  }
+
+  get #seconds(): number {
+    return (now() - this.#startedAtMs) / 1000
+  }
+
   get #isLongRunning(): boolean {
-    return this.#hasDoneMinimumWork && now() - this.#startedAtMs >= 1000 * this.first.thresholds.earlySeconds
+    return this.#hasDoneMinimumWork && this.#seconds >= this.first.thresholds.earlySeconds
   }
 
   /** Tracks the main search. @param main `undefined` once it has ended, to release its states */
@@ -138,6 +168,52 @@ export class EarlyVerdicts {
     }
   }
 
+  /**
+   * Passes a counterexample through the gate as it was found. Call this only while no search runs.
+   *
+   * @returns true if there is a new trace to show
+   */
+  async addProvisionalRun(attempt: Attempt, search: Search, found: Finding | FairViolation): Promise<boolean> {
+    const { property: name } = found
+    if (!this.#isDueProvisionalRun(attempt, search, found)) return false
+    this.#triedNames.add(name)
+    const { provisionalTraceOf } = await import('./provisionalRuns.js')
+    let trace: Trace | undefined
+    function* run() {
+      trace = yield* provisionalTraceOf(search, found)
+    }
+    try {
+      // It also tries steps beside the run, which its search may never have taken.
+      await unlessTimedOut(attempt.clock.runProbe({ bytes: 0, isSpeculative: true, run }))
+    } catch (error) {
+      if (!isIgnorableError(error)) throw error
+    }
+    if (!trace || (await attempt.gate.faultOf(trace, attempt.protocol))) return false
+    const { kind } = attempt.protocol.properties[name]
+    this.#provisionalVerdicts[name] = this.#withExpectation(name, {
+      kind,
+      verdict: 'violated',
+      text: trace.text,
+      trace,
+    })
+    return true
+  }
+
+  #isDueProvisionalRun(attempt: Attempt, search: Search, found: Finding | FairViolation): boolean {
+    const { property: name } = found
+    const { declared, protocol, options, thresholds } = this.first
+    const main = this.#mainSearch
+    const isKnown = this.#triedNames.has(name) || this.#verdicts[name]?.trace !== undefined
+    if (!main || isKnown || this.#seconds < thresholds.provisionalSeconds) return false
+    // The report need not take over the runs of other searches, such as those of a trial under a bound.
+    const isOwn = attempt.declared === declared && (attempt.isMain === true || attempt.options.takesTurns === true)
+    const isSought = awaitedNames(protocol).includes(name) && !traitsOf(protocol.properties[name].kind).isGoal
+    const rising = 'loop' in found ? found.recurrence?.rising : undefined
+    const isConjecture = rising && main.portfolio.mayRefuteRisingLoop(rising.rounds)
+    const isSeen = !isUnexplained(protocol) && !options.signal?.aborted
+    return isOwn && isSought && isSeen && !isConjecture && areTracesFinal(attempt, search)
+  }
+
   /** Records the final verdicts of the main search, because the post-processing that follows may be slow. */
   conclude({ properties }: CheckReport): void {
     for (const [name, { verdict }] of Object.entries(properties))
@@ -153,11 +229,13 @@ export class EarlyVerdicts {
 
   /** Copies the traces published so far into the report of an interrupted check, which could not rebuild them. */
   restore(report: CheckReport): Draft {
-    const isPoorer = (name: string) => {
+    const isBetter = (name: string, known: Trace) => {
       const { trace } = report.properties[name] ?? {}
-      return isUnknownIn(report, name) || (trace && !trace.cone && this.#verdicts[name].trace?.cone)
+      return isUnknownIn(report, name) || (trace && !trace.cone && known.cone)
     }
-    const lost = Object.entries(this.#verdicts).filter(([name, { trace }]) => trace && isPoorer(name))
+    const lost = [this.#provisionalVerdicts, this.#verdicts].flatMap((verdicts) =>
+      Object.entries(verdicts).filter(([name, { trace }]) => trace && isBetter(name, trace)),
+    )
     if (!this.first.options.signal?.aborted) return report
     return { ...report, properties: { ...report.properties, ...Object.fromEntries(lost) } }
   }
@@ -207,15 +285,20 @@ export class EarlyVerdicts {
   }
 
   /** Records verdicts. A published verdict never changes, except to gain its trace. */
-  #recordVerdicts(verdicts: Readonly<Record<string, Omit<PropertyReport, 'asExpected'>>>): void {
-    for (const [name, { kind, verdict, text, trace }] of Object.entries(verdicts)) {
+  #recordVerdicts(verdicts: Readonly<Record<string, DraftVerdict>>): void {
+    for (const [name, found] of Object.entries(verdicts)) {
+      const { verdict, trace } = found
       const known = this.#verdicts[name]
       const isImplied = !(name in this.first.declared.properties)
       if ((known && (known.trace || !trace)) || (isImplied && verdict === 'holds')) continue
-      const expected = this.first.options.expect?.[name]
-      // A `holds` may yet turn out to be vacuous or unknown.
-      const asExpected = (verdict === 'violated') === (expected === 'violated')
-      this.#verdicts[name] = { kind, verdict, text, ...(expected && { expected }), asExpected, ...(trace && { trace }) }
+      this.#verdicts[name] = this.#withExpectation(name, found)
     }
+  }
+
+  #withExpectation(name: string, { kind, verdict, text, trace }: DraftVerdict): PropertyReport {
+    const expected = this.first.options.expect?.[name]
+    // A `holds` may yet turn out to be vacuous or unknown.
+    const asExpected = (verdict === 'violated') === (expected === 'violated')
+    return { kind, verdict, text, ...(expected && { expected }), asExpected, ...(trace && { trace }) }
   }
 }

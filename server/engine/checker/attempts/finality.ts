@@ -3,12 +3,12 @@ import { traitsOf } from '../../../common/report/propertyKinds.js'
 import type { PropertyReport } from '../../../common/report/report.js'
 import { baselineOf, isImplied } from '../../properties/index.js'
 import { incidentsOf, type Search } from '../../search/index.js'
-import { clockOf, prefixOf } from '../../semantics/index.js'
+import { clockOf, idModeOf, prefixOf } from '../../semantics/index.js'
 import type { Attempt } from './attempt.js'
 
 /** True if the traces found are certainly real. A trace with rounded times or reused ids may be spurious. */
 export const areTracesFinal = ({ protocol, observations }: Attempt, search: Search): boolean =>
-  !observations.isRounded && search.stepFacts.rounding === undefined && !incidentsOf(protocol).includes('manyIds')
+  !observations.isRounded && search.stepFacts.rounding === undefined && idModeOf(protocol) === 'fresh'
 
 /**
  * True if a verdict of the form "no such run exists" is final. A bound or a caveat makes it provisional.

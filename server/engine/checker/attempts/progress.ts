@@ -81,6 +81,11 @@ export class CombinedProgress {
       this.#recordProgress(attempt, { ...this.#activeSearches.get(attempt), ...progressOf(search) })
   }
 
+  /** Reports at once, because there is news. The counts must have been recorded before. */
+  send(): void {
+    this.#firstAttempt!.options.progress?.(this.#combinedProgress())
+  }
+
   end(attempt: Attempt): void {
     this.#activeSearches.delete(attempt)
   }

@@ -3,7 +3,7 @@ import { loadAdvisor } from '../../../audits/index.js'
 import type { CheckReport, LimitReport } from '../../../common/report/report.js'
 import { extensions } from '../../../strategies/extensions.js'
 import { type ForgottenOrders, pure } from '../../confinement/index.js'
-import { planOf, type SearchOptions, SearchRunner } from '../../search/index.js'
+import { type FairViolation, planOf, type Search, type SearchOptions, SearchRunner } from '../../search/index.js'
 import { Model } from '../../semantics/index.js'
 import type { Attempt, Checker, FollowUp } from './attempt.js'
 import { AttemptClock } from './clock.js'
@@ -132,7 +132,8 @@ export class Searches {
     const early = attempt.isMain ? this.#earlyVerdicts : undefined
     try {
       runner.isOverdue = () => clock.isOverdue
-      runner.onIdle = this.#earlyVerdicts && (() => this.#earlyVerdicts!.update())
+      const show = (lassos: readonly FairViolation[]) => this.#showProvisionalRuns(attempt, runner.search, lassos)
+      runner.onIdle = this.#earlyVerdicts && (() => show([]).then(() => this.#earlyVerdicts!.update()))
       if (runner.checkpoint) {
         runner.checkpoint.orderRead = premises.orderRead
         runner.checkpoint.shortHorizon = premises.shortHorizon
@@ -146,7 +147,7 @@ export class Searches {
       const ended = await this.#explore(runner, paths, attempt, portfolio)
       this.#progress.noteIdle(attempt, runner.search)
       clock.resumingSeconds = runner.resumingSeconds
-      const { report, isFinished } = await concludeSearch(runner, paths, ended, attempt, clock.runnerFor(true))
+      const { report, isFinished } = await concludeSearch(runner, paths, ended, attempt, clock.runnerFor(true), show)
       early?.conclude(report)
       if (isFinished && runner.search.model.clock && runner.search.done) this.#keptCheckpoint ??= runner.checkpoint
       else if (isFinished) await runner.checkpoint?.remove()
@@ -155,6 +156,14 @@ export class Searches {
       clock.isEndless = undefined
       early?.track(undefined)
       this.#addWarnings(runner.close())
+    }
+  }
+
+  async #showProvisionalRuns(attempt: Attempt, search: Search, lassos: readonly FairViolation[]): Promise<void> {
+    for (const found of [...search.findings, ...lassos]) {
+      if (!(await this.#earlyVerdicts?.addProvisionalRun(attempt, search, found))) continue
+      this.#progress.noteIdle(attempt, search)
+      this.#progress.send()
     }
   }
 

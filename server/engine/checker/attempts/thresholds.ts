@@ -18,6 +18,8 @@ export const thresholds = {
   weighsSavings: true,
   /** CPU time after which a check without limits stops, if random runs have found a value that grows without bound. */
   endlessSeconds,
+  /** Time after which a counterexample is shown before it is shortened and explained. Sooner, it would only flicker. */
+  provisionalSeconds: 0.25,
   /** Time after which progress reports include the verdicts found so far. */
   earlySeconds: 2,
   /** Work (see `workOf`) that an infinite check, and then each strategy, still gets after an unexpected violation. */
@@ -37,6 +39,7 @@ export type Thresholds = Readonly<typeof thresholds>
 /** Thresholds for the checks that other features run. Such checks need all verdicts, so they never stop early. */
 export const thresholdsOfTools: Thresholds = {
   ...thresholds,
+  provisionalSeconds: Number.POSITIVE_INFINITY,
   earlySeconds: Number.POSITIVE_INFINITY,
   afterViolation: Number.POSITIVE_INFINITY,
 }

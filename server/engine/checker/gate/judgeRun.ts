@@ -3,7 +3,7 @@ import type { Protocol } from '../../../../protocols/model/index.js'
 import type { Trace } from '../../../common/report/trace/trace.js'
 import { evaluate } from '../../confinement/index.js'
 import { narrowStartsToTraces, runsShownBy, type TakenRun } from '../../following/index.js'
-import { StateSpace, withImpliedProperty } from '../../properties/index.js'
+import { type Finding, StateSpace, withImpliedProperty } from '../../properties/index.js'
 import { MessageBound } from '../../search/index.js'
 import {
   callCarriersOf,
@@ -98,12 +98,18 @@ function* judgeTaken(space: StateSpace, run: TakenRun, proposal: Proposal): Gene
   const { trace, isSuspicion, maxTrappedStates } = proposal
   if (isSuspicion) return 'confirmed'
   if (trace.loop !== undefined) return yield* judgeLoop(space, run, trace)
+  if (trace.trap) return yield* judgeTrap(space, run.steps.at(-1)?.to ?? run.start, trace.property, maxTrappedStates)
+  const isDecided = findingsAtEndOf(space, run).length > 0
+  return isDecided ? 'confirmed' : 'it does not end in a state or step that decides the property'
+}
+
+/** What the last state and the last step of a run decide. */
+export function findingsAtEndOf(space: StateSpace, run: TakenRun): readonly Finding[] {
   const last = run.steps.at(-1)
-  if (trace.trap) return yield* judgeTrap(space, last?.to ?? run.start, trace.property, maxTrappedStates)
   space.judge.restart()
   space.findings.length = 0
   if (last) space.judgeMove(last.from, last.action, last.to)
   else space.judgeStart(run.start)
   if (space.judge.judgesStuck) space.judgeEnd(last?.to ?? run.start)
-  return space.findings.length > 0 ? 'confirmed' : 'it does not end in a state or step that decides the property'
+  return space.findings
 }

@@ -1,6 +1,7 @@
 /** Checks a list of protocols concurrently, as rows of a table, so that an endless check blocks no other row. */
 
 import { type CheckRow, type CheckTable, checkTableOf, hasEnded } from '../../../common/report/checkTable.js'
+import { hasVerdicts, verdictsIn } from '../../../common/report/progress.js'
 import type { CheckProgress, CheckReport } from '../../../common/report/report.js'
 import { earlyKey } from '../../../common/wording/blocks/early.js'
 import { realTimers } from '../../confinement/index.js'
@@ -38,8 +39,9 @@ export async function checkRows(
   const run = async ({ protocol, options }: RowCheck, index: number) => {
     const progress = (now: CheckProgress) => {
       const known = table.rows[index]
-      if (!hasEnded(known) && now.verdicts && verdictsKey(now) !== verdictsKey(known))
-        fill(index, { verdicts: now.verdicts })
+      const verdicts = verdictsIn(now)
+      if (!hasEnded(known) && hasVerdicts(now) && verdictsKey({ ...now, verdicts }) !== verdictsKey(known))
+        fill(index, { verdicts })
       options.progress?.(now)
     }
     try {

@@ -1,6 +1,7 @@
 /** Runs several notebooks, some of them at the same time, and prints them in their order. */
 
 import { setEnvironmentData } from 'node:worker_threads'
+import { hasVerdicts } from '../../../common/report/progress.js'
 import { appendTo } from '../../../common/util/collections.js'
 import { bundleOf } from '../../../runtime/execution/bundles.js'
 import { checksOnce, compilerPath, typesAreOff } from '../../../runtime/language/types/compilerPath.js'
@@ -89,7 +90,7 @@ export async function runNotebooks(
       typeError: (error) => toAll(texts, (text) => text.typeError(error)),
       progress: (progress, place) =>
         turns.printNow(index, () => {
-          if ('verdicts' in progress && texts.includes(screen)) screen.earlyVerdicts(place, progress)
+          if (hasVerdicts(progress) && texts.includes(screen)) screen.earlyVerdicts(place, progress)
           if ('report' in progress && progress.report) screen.reportSoFar(place, progress.report)
           screen.progress(progress)
         }),

@@ -103,7 +103,8 @@ export class Call {
   /** This call for the rows of a table. The table shows their verdicts, so their progress has only numbers. */
   withoutEarlyVerdicts(): Call {
     const { name, index, sink, settings, workers, signal, enough, show } = this
-    const progress = (now: Progress) => sink.progress(omit(now as CheckProgress, ['verdicts', 'suspicions', 'report']))
+    const progress = (now: Progress) =>
+      sink.progress(omit(now as CheckProgress, ['verdicts', 'provisional', 'suspicions', 'report']))
     return new Call(name, index, { ...sink, progress }, settings, workers, signal, enough, show)
   }
 

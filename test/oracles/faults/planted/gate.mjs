@@ -7,7 +7,12 @@ const fault = (file, replace, by, test) => ({
 })
 
 export const gate = {
-  anyEndIsStuck: fault('judgeRun', 'space.findings.length > 0', 'true', 'that is not stuck changes no verdict'),
+  anyEndIsStuck: fault(
+    'judgeRun',
+    'findingsAtEndOf(space, run).length > 0',
+    'true',
+    'that is not stuck changes no verdict',
+  ),
   anyEffectFits: {
     ...fault('judgeRun', 'isAlike(narrator.state(model, vectors.locals[node]), shown)', 'true', 'shows other states'),
     file: 'server/engine/following/retake.ts',

@@ -19,7 +19,14 @@ import { endedAfterViolation, InfiniteModelCutoff, mayProve } from './infiniteCu
 import { withMeasurements } from './measurements.js'
 import { isFound, observeSearch, type SearchObservations } from './profile.js'
 import { finishingFactor, isFinishing, isWithinHeadStart, nextTurn, type PortfolioEntry } from './schedule.js'
-import { decidingStrategyAmong, isFinal, type PausedSearch, replacementBy, settledBy } from './settling.js'
+import {
+  decidingStrategyAmong,
+  isFinal,
+  mayRefuteRisingLoop,
+  type PausedSearch,
+  replacementBy,
+  settledBy,
+} from './settling.js'
 import type { CheckStatus, Strategy, StrategyCoverage, StrategyRow } from './strategy.js'
 
 export class Portfolio implements PauseHandler {
@@ -164,6 +171,11 @@ export class Portfolio implements PauseHandler {
   /** True if the model seems infinite and the check has used up the time allowed for such a model. */
   get isEndless(): boolean {
     return this.#lastPause !== undefined && this.#cutoff.isOverdue(this.#lastPause.search)
+  }
+
+  /** @param rounds how many rounds of the loop have really been taken */
+  mayRefuteRisingLoop(rounds: number): boolean {
+    return !this.#lastPause || mayRefuteRisingLoop(this.#pausedSearch, rounds)
   }
 
   get growing(): Growing | undefined {
