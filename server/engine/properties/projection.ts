@@ -41,11 +41,11 @@ export class Projection {
   readonly readNodes: readonly number[]
   readonly nodesWithContextRead: readonly number[]
 
-  /** @param describe returns a text that tells apart the values of these facts in a local state */
+  /** @param describe returns an id, from 0, of the values of these facts in a local state */
   constructor(
     readonly reads: PredicateReads,
     readonly model: Model,
-    readonly describe: (local: number, facts: ReadonlySet<RoleFact>) => string,
+    readonly describe: (local: number, facts: ReadonlySet<RoleFact>) => number,
   ) {
     const nodesWith = (facts: readonly RoleFact[]) =>
       model.nodes.flatMap(({ role }, node) => (facts.some((fact) => fact.role === role) ? [node] : []))
@@ -113,7 +113,7 @@ export class Projection {
   /** An id that is equal for two local states of a role if and only if they agree on the facts in the read set. */
   classOf(local: number): number {
     if (local >= this.#classes.length) this.#classes = grown(this.#classes, local)
-    return (this.#classes[local] ||= 1 + numberIn(this.#textIds, this.describe(local, this.reads.facts)))
+    return (this.#classes[local] ||= 1 + this.describe(local, this.reads.facts))
   }
 
   /** The same for two mailboxes of a node. */

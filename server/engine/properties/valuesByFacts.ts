@@ -7,10 +7,11 @@ import { truthOf } from '../../../protocols/model/results.js'
 import { numberIn } from '../../common/util/collections.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import { evaluate, runOnProxies } from '../confinement/index.js'
-import { grown } from '../interning/index.js'
+import { grown, TupleTable } from '../interning/index.js'
 import {
   contextIdentity,
   FactViews,
+  type InnerNodeView,
   type RoleFact,
   RoleViews,
   type StateFunction,
@@ -57,6 +58,9 @@ export class ValuesByFacts {
   /** By the key of the projection. */
   #results = new Uint8Array(0)
   readonly #valueIds = new Map<unknown, number>()
+  /** Numbers a sequence of value ids, as the pair of its prefix's id and its last item. */
+  #sequenceIds!: TupleTable
+  readonly #pair = new Int32Array(2)
   #evaluations = 0
   #confirmed = 0
 
@@ -113,6 +117,7 @@ export class ValuesByFacts {
     if (!projection) this.#recorder = undefined
     this.#results = new Uint8Array(64)
     this.#valueIds.clear()
+    this.#sequenceIds = new TupleTable(2)
     this.#confirmed = 0
   }
 
@@ -143,18 +148,22 @@ export class ValuesByFacts {
   }
 
   /** Describes facts by identity. Interning their values would change the ids on which checkpoints rely. */
-  #describe(local: number, facts: ReadonlySet<RoleFact>): string {
+  #describe(local: number, facts: ReadonlySet<RoleFact>): number {
     const { views } = this.predicate
-    const { role } = views.model.nodes[views.model.localStates.all[local].node]
-    const node = views.node(local)
-    let text = ''
+    const { node, context } = views.model.localStates.all[local]
+    const { role } = views.model.nodes[node]
+    const pair = this.#pair
+    pair[0] = -1
     for (const { role: read, fact } of facts) {
       // Roles share equal contexts, so a predicate that memoises by context reads a key for only one of them.
       if (fact === contextIdentity || (read !== role && !fact.isOfContext)) continue
-      const [data] = unlessThrown(() => [fact.dataIn(node)]) ?? [node]
-      text += ` ${numberIn(this.#valueIds, Object.is(data, -0) ? negativeZero : data)}`
+      // The view of a node is slow to make, and is kept.
+      const view = fact.isOfContext ? ({ context } as InnerNodeView) : views.node(local)
+      const [data] = unlessThrown(() => [fact.dataIn(view)]) ?? [view]
+      pair[1] = numberIn(this.#valueIds, Object.is(data, -0) ? negativeZero : data)
+      pair[0] = this.#sequenceIds.intern(pair, 0)
     }
-    return text
+    return pair[0] + 1
   }
 }
 

@@ -10,7 +10,7 @@ import { type Classes, ProjectionSet } from './projectionSet.js'
  * read: the facts that a predicate's cache knows, or else the roles that any predicate has read.
  */
 export class PassingStates {
-  /** The set is worth its memory only after this many callbacks. Tests lower it. */
+  /** The set is worth its memory only after this many callbacks that it could save. Tests lower it. */
   static minCallbacks = 1 << 14
   readonly set: ProjectionSet
   #callbacks = 0
@@ -36,7 +36,8 @@ export class PassingStates {
    * @param usesFacts `false` if a reduction has to see all states that differ in a role that is read
    */
   add(tests: readonly StateTest[], state: VectorPair, number: number, usesFacts: boolean): void {
-    if (this.#callbacks++ < PassingStates.minCallbacks) return
+    // Each new local state needs a callback anyway, and a model with one machine has few other states.
+    if (this.#callbacks++ - this.views.model.localStates.all.length < PassingStates.minCallbacks) return
     const projections = tests.map(({ predicate }) => (usesFacts ? predicate.byFacts.projection : undefined))
     const unread = projections.includes(undefined) ? this.views.unread.size : -1
     if (unread === 0) return

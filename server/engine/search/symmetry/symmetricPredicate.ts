@@ -7,7 +7,7 @@
  */
 import { type Action, idsByRole } from '../../../../protocols/model/index.js'
 import { number } from '../../../common/util/amounts.js'
-import { getOrMake, sumOf } from '../../../common/util/collections.js'
+import { getOrMake, numberIn, sumOf } from '../../../common/util/collections.js'
 import { inAnyOrder, restartFor } from '../../confinement/index.js'
 import {
   messageReads,
@@ -66,8 +66,9 @@ class SymmetricPredicate {
     for (const [projection, keys] of this.#verified) if (keys.has(projection.keyOf(subject))) return projection.reads
     if (this.#verified.size > cacheLimits.projections || this.bytes > cacheLimits.bytes) this.#verified.clear()
     const { value, reads } = this.#evaluate(subject)
+    const ids = new Map<string, number>()
     let wanted = new Projection({ ...reads, facts: new Set(reads.facts) }, this.views.model, (local, facts) =>
-      contentOf(this.views.plain, local, facts),
+      numberIn(ids, contentOf(this.views.plain, local, facts)),
     )
     for (;;) {
       const same = [...this.#verified.keys()].find((known) => known.covers(wanted.reads) && wanted.covers(known.reads))

@@ -5,7 +5,8 @@ import { PassingStates } from '../../../../server/engine/search/core/passingStat
 /** @returns a function that restores the thresholds */
 export function startCachesAtOnce(): () => void {
   const [{ minEvaluations }, { minCallbacks }] = [ValuesByFacts, PassingStates]
-  ValuesByFacts.minEvaluations = PassingStates.minCallbacks = 0
+  ValuesByFacts.minEvaluations = 0
+  PassingStates.minCallbacks = Number.NEGATIVE_INFINITY
   return () => {
     ValuesByFacts.minEvaluations = minEvaluations
     PassingStates.minCallbacks = minCallbacks

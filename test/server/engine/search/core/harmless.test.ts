@@ -14,7 +14,7 @@ import { Model } from '../../../../../server/engine/semantics/index.js'
 
 const { minCallbacks } = PassingStates
 before(() => {
-  PassingStates.minCallbacks = 0
+  PassingStates.minCallbacks = Number.NEGATIVE_INFINITY
 })
 after(() => {
   PassingStates.minCallbacks = minCallbacks
