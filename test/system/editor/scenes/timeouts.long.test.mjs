@@ -16,7 +16,7 @@ scene("the guide's draft is fixed, and holds under the offered bound", async (co
   await code.evaluate(({ commands }) => void commands.executeCommand('notebook.execute'))
   await code.reveal(1)
   const outputs = await frameWith(page, '.pn-headline')
-  await outputs.locator('.pn-headline.pn-bad').waitFor({ timeout: 120_000 })
+  await outputs.locator('.pn-headline.pn-bad', { hasNotText: 'not yet shortened' }).waitFor({ timeout: 120_000 })
   await outputs
     .getByRole('button', { name: 'Stop here' })
     .click({ timeout: 2000 })
