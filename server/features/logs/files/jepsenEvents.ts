@@ -122,6 +122,7 @@ function nameOf(process: unknown): string {
 function exact(value: unknown): unknown {
   if (Number.isInteger(value) && !Number.isSafeInteger(value))
     throw new Error('an integer above 2^53 would be rounded. Write it without a point or an exponent.')
-  if (typeof value === 'object' && value !== null) Object.values(value).forEach(exact)
+  if (typeof value === 'object' && value !== null)
+    for (const part of Array.isArray(value) ? value : Object.values(value)) exact(part)
   return value
 }

@@ -11,7 +11,7 @@ export const tokenPattern = /;[^\r\n]*|#[_{"]|#<[^>\r\n]*>+|["()[\]{}]|(?:\\\S?|
 
 export const closers: ReadonlyMap<string, string> = new Map(Object.entries({ '(': ')', '[': ']', '{': '}', '#{': '}' }))
 
-export const isTag = (token: string): boolean => /^#\p{L}/u.test(token)
+export const isTag = (token: string): boolean => token[0] === '#' && /^#\p{L}/u.test(token)
 
 /** Index after the quote that ends a string, or -1. A regular expression would overflow the stack on a long one. */
 export function stringEnd(text: string, from: number): number {
@@ -43,16 +43,33 @@ class Reader {
   #next(depth: number): string {
     if (depth > maxLevels) throw new RangeError(tooDeep)
     for (;;) {
-      tokenPattern.lastIndex = this.#at
-      const token = tokenPattern.exec(this.text)?.[0]
-      if (token === undefined) return endOfText
-      this.#at = tokenPattern.lastIndex
+      const token = this.#token()
       if (token === '#_') this.#value(this.#next(depth + 1), depth + 1)
       else if (token[0] !== ';') return token
     }
   }
 
+  /** A history has millions of tokens, so this avoids the array that `exec` makes, and for the commonest the pattern. */
+  #token(): string {
+    const { text } = this
+    let from = this.#at
+    while (text[from] === ' ' || text[from] === ',') from++
+    const first = text[from]
+    if (first === '[' || first === ']') {
+      this.#at = from + 1
+      return first
+    }
+    tokenPattern.lastIndex = from
+    if (!tokenPattern.test(text)) return endOfText
+    this.#at = tokenPattern.lastIndex
+    const token = text.slice(from, this.#at)
+    return first > ' ' && first <= '~' ? token : token.replace(/^[\s,]+/, '')
+  }
+
   #value(token: string, depth: number): unknown {
+    // Nearly all atoms are keywords or small integers.
+    if (token[0] === ':' && token.length > 1 && token[1] !== ':') return literal(token)
+    if (token[0] >= '0' && token[0] <= '9') return numberOf(token)
     const closer = closers.get(token)
     if (closer) {
       const values = this.valuesUntil(closer, depth + 1)
@@ -151,7 +168,7 @@ const constants = new Map<string, unknown>([
 
 /** Names may have any characters, because Clojure prints whatever they were made of. @throws SyntaxError */
 function atomOf(token: string): unknown {
-  if (/^(?::[^:]|#<.*>$)/.test(token)) return literal(token)
+  if (/^#<.*>$/.test(token)) return literal(token)
   if (/^[-+]?\d/.test(token)) return numberOf(token)
   if (constants.has(token)) return constants.get(token)
   if (token[0] === '\\') return characterOf(token.slice(1))
