@@ -1,5 +1,6 @@
 /** Writes the nearest equivalent of a regression test's steps as steps, so that the same replay judges both. */
 import type { Protocol, RunStep } from '../../../protocols/model/index.js'
+import { inTask, pure } from '../../engine/confinement/index.js'
 import { asGivenRun, asRunStep, type NearestRun, nearestRun } from '../../engine/following/index.js'
 import { withImpliedProperty } from '../../engine/properties/index.js'
 import { type Fitted, Model, TickTooLong, vectorsOf } from '../../engine/semantics/index.js'
@@ -9,7 +10,8 @@ import { inSlices } from './slices.js'
 const maxWork = 10_000
 
 interface Equivalent {
-  readonly steps: readonly RunStep[]
+  /** Describing the steps costs as much as finding them, and most tests need only the verdict. */
+  steps(): Promise<RunStep[]>
   readonly isViolation: boolean
 }
 
@@ -25,6 +27,10 @@ export async function equivalentSteps(protocol: Fitted, steps: readonly RunStep[
 
 function* search(protocol: Protocol, written: readonly RunStep[]): Generator<void, Equivalent> {
   const run = yield* nearestRun(new Model(withImpliedProperty(protocol)), written, maxWork)
+  return { steps: () => inTask(() => pure(() => stepsOf(run))), isViolation: run.isViolation }
+}
+
+function stepsOf(run: NearestRun): RunStep[] {
   const { seen, isViolation } = run
   const moves = isViolation ? run.moves : movesInside(run)
   const trace = asGivenRun({ ...run, moves })
@@ -32,7 +38,7 @@ function* search(protocol: Protocol, written: readonly RunStep[]): Generator<voi
   const steps = moves.map(({ isExact, written }, at) =>
     isExact ? written! : asRunStep(trace.steps[at], trace, isViolation),
   )
-  return { steps: [...seen, ...steps], isViolation }
+  return [...seen, ...steps]
 }
 
 /** A check cannot go on from outside `within`. */

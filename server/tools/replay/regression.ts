@@ -48,7 +48,7 @@ export async function testRegression(regression: Regression, steps: readonly Run
   const searched = withTestedProperties(withNumbersOf(withTick(written.protocol, tick), steps), [property])
   const equivalent = await equivalentSteps(searched, steps)
   const isOther = equivalent.isViolation || (run.verdict === 'violated' && mayBeLiveness(regression))
-  const nearest = isOther ? await replayed(regression, equivalent.steps) : written
+  const nearest = isOther ? await replayed(regression, await equivalent.steps()) : written
   const continued = hasFailed(nearest, property) ? undefined : await afterSteps(nearest, regression)
   const after = continued?.properties[property]
   if (!hasFailed(nearest, property) && after?.verdict !== 'violated')
