@@ -24,6 +24,9 @@ export const relativeNumbers: SearchExtension = {
   }),
 }
 
+/** A batch cannot be interrupted, so it also ends after this many runs of the user's code. */
+const maxBatch = { states: 256, runs: 128 }
+
 /**
  * The reduction for machines that read clocks, or have numbers that only grow. The store merges states that differ only
  * by a uniform shift of all these numbers, so that there are finitely many. The stored states are real ones, and
@@ -51,11 +54,22 @@ class RelativeReduction implements Reduction, SuccessorSink {
     return this.#cachedInvariance
   }
 
-  /** Not for a single state: `Levels` may skip it after an error, and expects the cursor to be there still. */
-  advance(to: number): boolean {
-    const { expander } = this.search
-    if (to - expander.cursor < 2) return false
-    this.#invariance.inOneBatch(() => expander.advance(to, to))
+  /**
+   * Expands several states of the level, so that their probes share a timeout. Not after an error, when `Levels` needs
+   * to know which state has failed.
+   */
+  advance(): boolean {
+    const { search } = this
+    const { expander, model } = search
+    if (search.schedule.deferredError) return false
+    const end = Math.min(expander.cursor + maxBatch.states, search.levelEnds.at(-1)!)
+    const invariance = this.#invariance
+    const { computed } = model.localStates
+    const isFull = () => invariance.pendingRuns + model.localStates.computed - computed >= maxBatch.runs
+    invariance.inOneBatch(() => {
+      do expander.advance(expander.cursor + 1, end)
+      while (expander.cursor < end && !search.stopped && !isFull())
+    })
     return true
   }
 

@@ -1,5 +1,6 @@
 import { type Action, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { listed } from '../../common/util/amounts.js'
+import { sumOf } from '../../common/util/collections.js'
 import { eventText, stateText } from '../../common/wording/values.js'
 import { clockReads, Restart, Speculation, TimedOut } from '../../engine/confinement/index.js'
 import { PairMemo } from '../../engine/interning/index.js'
@@ -165,6 +166,10 @@ export class ShiftInvariance {
       this.#rejectReduction({ what: 'a step lowers one of them, or raises it by too much', property, isAboutGap: true })
   }
 
+  get pendingRuns(): number {
+    return sumOf(this.#pending, ({ displacements }) => displacements.length)
+  }
+
   /** Runs the probes that `work` asks for when it has ended, because a timeout costs more than most probes. */
   inOneBatch(work: () => void): void {
     this.#isInBatch = true
@@ -178,7 +183,8 @@ export class ShiftInvariance {
 
   /** Fails if code behaves differently after one of the displacements. */
   #verifySameBehaviour(code: ProbedCode, shifts: Iterable<Displacement>, describe: Probe['describe']): void {
-    this.#pending.push({ code, displacements: [...shifts], describe, states: this.states.size })
+    const displacements = [...shifts]
+    if (displacements.length > 0) this.#pending.push({ code, displacements, describe, states: this.states.size })
     if (!this.#isInBatch) this.#runPending()
   }
 

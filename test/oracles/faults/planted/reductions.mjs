@@ -200,7 +200,7 @@ export const reductions = {
   },
   batchOfProbesDropped: {
     file: 'server/strategies/rising/shiftInvariance.ts',
-    replace: 'if (!this.#isInBatch) this.#runPending()',
+    replace: 'this.#isInBatch = false\n      this.#runPending()',
     by: 'this.#pending = []',
     trap: 'test/server/strategies/rising/relativeTraps.test.ts',
     test: 'a step property reads the size',
