@@ -1,6 +1,7 @@
 /** Variants of a protocol in which a safety property may be easier to check. A `holds` there holds in the original. */
 import { asynchronous, type Protocol } from '../../../protocols/model/index.js'
 import type { Restriction } from '../../common/report/report.js'
+import { isDistributed } from '../../engine/checker/attempts/portfolio/profile.js'
 import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import { mayPend, unprepared } from '../../engine/search/index.js'
 import { type Loosened, type Model, type Prefixed, prefixOf, whyNotDroppable } from '../../engine/semantics/index.js'
@@ -25,8 +26,10 @@ export function variantsOf(model: Model): ProtocolVariant[] {
   const groups = Map.groupBy(safetyProperties, ([, property]) =>
     isPlain(property) ? 'plain' : property.decidedBy === 'deadlock' ? 'deadlock' : property,
   )
+  // One machine that only takes inputs has no reduction for a property to rule out. Only an observer adds states to it.
+  const mayGainAlone = model.nodes.length > 1 || isDistributed(model) || model.observers.all.length > 0
   return [...groups.values()].flatMap((group) => {
-    const hasOtherCostlyProperties = all.some((each) => !group.includes(each) && !isPlain(each[1]))
+    const hasOtherCostlyProperties = mayGainAlone && all.some((each) => !group.includes(each) && !isPlain(each[1]))
     return [...droppableRestrictionSets(protocol), ...(hasOtherCostlyProperties ? [[]] : [])].flatMap((without) => {
       const names = group.flatMap(([name, property]) => (carriesOver(property, protocol, without) ? name : []))
       return names.length > 0 ? { without, names } : []

@@ -45,7 +45,9 @@ export class FaultPlan {
       if (!source.isPossible()) continue
       if (take(source)) return true
       const at = Math.max(now, isIdle ? (events[0]?.at ?? 0) : 0) + 1 + this.random.below(this.world.model.nodes.length)
-      events.splice(events.findLastIndex((each) => each.at > at) + 1, 0, { source, at })
+      // In an idle phase most inputs are refused again and again, and each goes behind all others.
+      if (isIdle) events.unshift({ source, at })
+      else events.splice(events.findLastIndex((each) => each.at > at) + 1, 0, { source, at })
     }
     return false
   }
