@@ -5,7 +5,7 @@ export { markTemporary, tryToRemove, watchTemporaryFiles } from '../search/index
 export { refuseConnections } from '../semantics/index.js'
 export { withoutEffects } from './actors/withoutEffects.js'
 export type { RemoteSearch } from './attempts/searches.js'
-export { thresholdsOfTools } from './attempts/thresholds.js'
+export { thresholdsOfLogs, thresholdsOfTools } from './attempts/thresholds.js'
 export { type CheckOptions, check, checkWith, type EarlierBug } from './check.js'
 export { actorAssumptions, assumptionsOf } from './declared/assumptions.js'
 export { protocolCard } from './declared/card.js'

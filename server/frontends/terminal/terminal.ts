@@ -141,6 +141,11 @@ export class Terminal {
     this.#errorStyle = colours && errors.isTTY ? coloured : plain
   }
 
+  /** Can it erase the progress that it has drawn? */
+  get isInteractive(): boolean {
+    return this.#errors.isTTY === true
+  }
+
   /** @param place `file:line` of the cell */
   output(place: string, output: Exclude<CellOutput, { type: 'error' }>): void {
     this.#release(output.type === 'plots' && this.#held?.place === place)

@@ -36,10 +36,12 @@ export const thresholds = {
 
 export type Thresholds = Readonly<typeof thresholds>
 
+/** Thresholds for a check whose output nothing can replace, so that a provisional counterexample would not be shown. */
+export const thresholdsOfLogs: Thresholds = { ...thresholds, provisionalSeconds: Number.POSITIVE_INFINITY }
+
 /** Thresholds for the checks that other features run. Such checks need all verdicts, so they never stop early. */
 export const thresholdsOfTools: Thresholds = {
-  ...thresholds,
-  provisionalSeconds: Number.POSITIVE_INFINITY,
+  ...thresholdsOfLogs,
   earlySeconds: Number.POSITIVE_INFINITY,
   afterViolation: Number.POSITIVE_INFINITY,
 }

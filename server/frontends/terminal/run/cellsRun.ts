@@ -18,6 +18,8 @@ export interface CellsOptions extends Pick<RunCommand, 'memoryLimitBytes' | 'tim
   readonly kernelPath: string
   /** Interrupts the run. The result contains everything that was found before. */
   readonly signal: AbortSignal
+  /** True if a terminal shows the progress, which can replace what it has drawn. */
+  readonly isInteractive?: boolean
   /** Ends an interrupted run at once, without the reports that its kernel still works on. */
   readonly hurry?: AbortSignal
 }
@@ -179,9 +181,9 @@ export class CellsRun implements RunProgress {
       this.types,
     )
     this.#passed = listener.passed
-    const folder = dirname(resolve(file))
+    const [folder, isLogged] = [dirname(resolve(file)), !this.options.isInteractive]
     return new NotebookSession(
-      { kernelPath, notebook: file, folder, memoryLimitBytes, trusted: () => true, runsOnce: true },
+      { kernelPath, notebook: file, folder, memoryLimitBytes, trusted: () => true, runsOnce: true, isLogged },
       listener,
     )
   }

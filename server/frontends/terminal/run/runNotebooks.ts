@@ -56,7 +56,7 @@ export async function runNotebooks(
     })
     return services[job]
   }
-  const runOptions = runOptionsOf(command, options)
+  const runOptions = { ...runOptionsOf(command, options), isInteractive: screen.isInteractive }
   // With `--types fail`, a missing compiler is an error of each notebook.
   const skipsTypes = command.type === 'run' && command.types === 'report' && !compilerPath()
   if (skipsTypes) screen.notice(`warning: ${typesAreOff}`)

@@ -45,6 +45,8 @@ export interface RunSettings {
   readonly folder: string
   /** Limit for the tables of a check, in bytes. */
   readonly memoryBytes: number
+  /** See `KernelOptions`. */
+  readonly isLogged?: boolean
   /** Returns what a call has found before its code was edited. Not set where a cell is not shown. */
   readonly lastBugs?: ((call: number, row?: string) => LastBugs) | undefined
   /** Returns the variables of the cells that have run, the latest cell first. */

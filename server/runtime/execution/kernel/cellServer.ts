@@ -17,7 +17,7 @@ import { Counterexamples } from './counterexamples.js'
 import { awaitDelayedCall } from './delayedCalls.js'
 import { outputsOfError } from './display.js'
 import { type Expression, Inspections } from './inspections.js'
-import type { Answer, CellOutcome, CompiledCell, FromKernel, ToKernel, Trial } from './kernelMessages.js'
+import type { Answer, CellOutcome, CompiledCell, FromKernel, KernelStart, ToKernel, Trial } from './kernelMessages.js'
 import { librariesWith } from './libraries.js'
 import { LiveRuns } from './liveRuns.js'
 import { cellErrorOf, SourceError, setLayout } from './stacks.js'
@@ -44,6 +44,7 @@ export class CellServer {
   readonly #folder: string
   /** Limit for the tables of a check, in bytes. */
   readonly #memoryBytes: number
+  readonly #isLogged: boolean
   readonly #send: Send
   readonly #modules: Modules
   readonly #sources = new OpenRequests<Answer>()
@@ -66,10 +67,15 @@ export class CellServer {
   #streams: { stdout: CellStream; stderr: CellStream } | undefined
 
   /** @param onCalls called when the first call begins, and when the last one has ended */
-  constructor(folder: string, memoryLimitBytes: number, send: Send, onCalls: (areOpen: boolean) => void) {
+  constructor(
+    { folder, memoryLimitBytes, isLogged = false }: KernelStart,
+    send: Send,
+    onCalls: (areOpen: boolean) => void,
+  ) {
     this.#onCalls = onCalls
     this.#folder = folder
     this.#memoryBytes = Math.floor(memoryLimitBytes * tableShare)
+    this.#isLogged = isLogged
     this.#send = send
     const loud = this.#libraries((run) => run)
     const quiet = this.#libraries((run) => run.quiet)
@@ -237,6 +243,7 @@ export class CellServer {
     const run: CellRun = new CellRun(sink, {
       folder: this.#folder,
       memoryBytes: this.#memoryBytes,
+      isLogged: this.#isLogged,
       trial,
       lastBugs: trial ? undefined : (call, row) => this.#counterexamples.of(id, call, row),
       variables: () => [...this.#cells.values()].map(({ exports }) => exports).reverse(),

@@ -147,4 +147,6 @@ export interface KernelStart {
   readonly memoryLimitBytes: number
   /** True if the kernel stays after its cells have run, as in an editor. */
   readonly lingers?: boolean
+  /** See `KernelOptions`. */
+  readonly isLogged?: boolean
 }

@@ -23,6 +23,8 @@ export interface KernelOptions {
   readonly background?: boolean
   /** True if the kernel stays long after its cells have run. It then gives its garbage back to the system. */
   readonly lingers?: boolean
+  /** True if nothing replaces an output once it is shown, as in a log. A provisional one is then wasted work. */
+  readonly isLogged?: boolean
 }
 
 export interface KernelListener {
@@ -58,10 +60,10 @@ export class KernelProcess {
 
   /** Starts the process. When it is ready, it sends the message `ready`. */
   constructor(
-    { kernelPath, folder, memoryLimitBytes, background, lingers = false }: KernelOptions,
+    { kernelPath, folder, memoryLimitBytes, background, lingers = false, isLogged = false }: KernelOptions,
     listener: KernelListener,
   ) {
-    const start: KernelStart = { folder, parent: process.pid, memoryLimitBytes, lingers }
+    const start: KernelStart = { folder, parent: process.pid, memoryLimitBytes, lingers, isLogged }
     const tuning = background ? editorFlag : runFlag
     this.#process = fork(kernelPath, [JSON.stringify(start)], {
       // A notebook that was never saved may have no folder.

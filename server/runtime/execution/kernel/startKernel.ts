@@ -37,7 +37,8 @@ function tuneForSimulations(): void {
 }
 
 export function startKernel(): void {
-  const { folder, parent, memoryLimitBytes, lingers } = JSON.parse(process.argv[2] ?? '{}') as KernelStart
+  const start = JSON.parse(process.argv[2] ?? '{}') as KernelStart
+  const { parent, memoryLimitBytes, lingers } = start
   const tellWatchdog = startWatchdog(parent, memoryLimitBytes, () => endFor('memory'), watchedCalls)
   const releaseIn = whenIdle(() => server.isBusy || releaseMemory())
   const tune = once(tuneForSimulations)
@@ -81,7 +82,7 @@ export function startKernel(): void {
     if (!(error instanceof Interrupted)) void end({ type: 'fatal', error: cellErrorOf(error) })
   }
 
-  const server = new CellServer(folder, memoryLimitBytes, send, (areOpen) => {
+  const server = new CellServer(start, send, (areOpen) => {
     // Handle signals only while calls are open. Otherwise there is nothing to save, and a handler would keep the signal
     // from killing an endless loop.
     for (const signal of ['SIGTERM', 'SIGHUP'] as const) process[areOpen ? 'on' : 'off'](signal, endFor)

@@ -4,7 +4,13 @@ import { isProtocol, type Protocol, type SimulationOptions } from '../../../../p
 import type { CheckReport } from '../../../common/report/report.js'
 import { sessionOf } from '../../../common/report/simulation/playback.js'
 import { type ToolName, toolNames } from '../../../common/report/tools.js'
-import { type CheckOptions, checkWith, rowsOf, warningsAboveMaximum } from '../../../engine/checker/index.js'
+import {
+  type CheckOptions,
+  checkWith,
+  rowsOf,
+  thresholdsOfLogs,
+  warningsAboveMaximum,
+} from '../../../engine/checker/index.js'
 import { inTask } from '../../../engine/confinement/index.js'
 import { kernelFeatures } from '../../../features/index.js'
 import { type ExploreOptions, walkOf } from '../../../tools/explorer/index.js'
@@ -120,6 +126,7 @@ async function checkInCell(
   const found = await checkWith(
     {
       edited,
+      ...(settings.isLogged && { thresholds: thresholdsOfLogs }),
       isUnseen: settings.trial !== undefined,
       warnings: warningsAboveMaximum(options),
       pool: workers.threads(options.order === 'hunt' ? 'random search' : undefined, row?.index),

@@ -18,8 +18,8 @@ const terms = protocol({
   growing: { keys: ['term'] },
 }) as unknown as Protocol
 
-test('a search that probes its steps reads the clock after each state, in every order', () => {
-  for (const order of ['breadth-first', 'depth-first', 'random', 'hunt'] as const) {
+test('a search that probes its steps reads the clock after each state, unless it is breadth-first', () => {
+  for (const order of ['depth-first', 'random', 'hunt'] as const) {
     pure(() => {
       const model = new Model(terms)
       const search = searchOf(model, { order }, planOf(model, { order }))
@@ -31,4 +31,19 @@ test('a search that probes its steps reads the clock after each state, in every 
       }
     })
   }
+})
+
+test('a breadth-first search reads the clock after each batch of probes, however wide its levels are', () => {
+  const options = { order: 'breadth-first' } as const
+  pure(() => {
+    const model = new Model(terms.with({ nodes: { server: { count: 12 } } } as never))
+    const search = searchOf(model, options, planOf(model, options))
+    while (search.levelEnds.length < 6) {
+      const [{ cursor }, { computed }] = [search.expander, model.localStates]
+      search.run(now, 0)
+      assert.ok(search.expander.cursor - cursor <= 256)
+      assert.ok(model.localStates.computed - computed < 200)
+    }
+    assert.ok(search.states.size > 4 * 256)
+  })
 })
