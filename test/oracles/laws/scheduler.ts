@@ -76,14 +76,18 @@ function deciderOf({
 
 /** The plain search cannot end. It may still find a run, and the reference repeats each loop. */
 async function verifyRising(spec: ProtocolSpec): Promise<string | undefined> {
-  const protocol = protocolOf(spec)
-  const scheduled = await unlessRefused(() => checkAt({ first: 2 }, protocol, { ...limits, states: 400 }))
+  const schedule = (own: ProtocolSpec) => checkAt({ first: 2 }, protocolOf(own), { ...limits, states: 400 })
+  const scheduled = await unlessRefused(() => schedule(spec))
   if (!scheduled?.assumed?.some(({ kind }) => kind === 'probedGrowth')) return undefined
-  const plain = await checked(protocol, { reductions: 'none', states: 1500 })
+  const plain = await checked(protocolOf(spec), { reductions: 'none', states: 1500 })
   assertSameVerdicts(plain!, scheduled, 'rising counters')
-  for (const { trace, kind } of Object.values(scheduled.properties))
+  // The reference cannot change a context in place. It gets the same protocol without that, which must agree.
+  const copying = { ...spec, writes: undefined }
+  const judged = spec.writes ? await schedule(copying) : scheduled
+  assertSameVerdicts(judged, scheduled, 'changes in place')
+  for (const { trace, kind } of Object.values(judged.properties))
     if (trace?.loop !== undefined && ['eventually', 'leadsTo', 'infinitelyOften'].includes(kind))
-      assertRepeats(protocolOf(withTickOf(trace, spec)), trace, ['data'])
+      assertRepeats(protocolOf(withTickOf(trace, copying)), trace, ['data'])
   return 'growing'
 }
 

@@ -58,7 +58,7 @@ interface InputSpec {
 
 export interface ProtocolSpec extends Omit<Traits, 'ids' | 'write'> {
   /** The name of {@link Traits.write}. */
-  readonly writes?: string
+  readonly writes?: string | undefined
   /** They are called p and q. */
   readonly roles: readonly RoleSpec[]
   readonly network: Network
